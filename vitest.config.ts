@@ -16,7 +16,7 @@ const V8_FLAGS = [
 /** A process that has run many different simulations becomes several times slower. Each project gets new processes. */
 const SLOW_FOLDERS = [
   'cluster',
-  'command',
+  'cli',
   'components',
   'explain',
   'features/course',

@@ -8,7 +8,7 @@ import { root } from './lib/paths.mjs';
 
 const folder = path.dirname(path.resolve(process.argv[2]));
 for (const name of readdirSync(folder)) if (name.endsWith('.v8')) rmSync(path.join(folder, name));
-const { loadProgram } = await import(pathToFileURL(await bundleForNode('lab-cluster/command/load-program.ts')).href);
+const { loadProgram } = await import(pathToFileURL(await bundleForNode('lab-cluster/cli/load-program.ts')).href);
 const savers = [];
 const { main } = loadProgram(folder, { onUncached: (save) => savers.push(save) });
 // A build with source maps uses no caches.

@@ -1,6 +1,6 @@
 // Tests that the lesson Ingress keeps the work of learners who use ingress-nginx, which it taught up to release 0.28.0.
 import { expect, test } from 'vitest';
-import { lessonFiles } from '../lab-cluster/command/lesson-folder.ts';
+import { lessonFiles } from '../lab-cluster/cli/lesson-folder.ts';
 import { startHeadless } from '../lab-cluster/features/course/lesson-run.ts';
 import { lessonOf } from '../lab-cluster/features/hand-in/answered-revision.ts';
 import { gradeHandIn } from '../lab-cluster/features/hand-in/grade-hand-in.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { RELEASE } from '../lab-cluster/base/release.ts';
-import { lessonFiles } from '../lab-cluster/command/lesson-folder.ts';
+import { lessonFiles } from '../lab-cluster/cli/lesson-folder.ts';
 import { taskOf } from '../lab-cluster/features/exam/exam-run.ts';
 import { answeredLesson, answeredTask, lessonOf } from '../lab-cluster/features/hand-in/answered-revision.ts';
 import { COURSE_FOLDER, courseNames } from '../lab-cluster/testing/course/course.ts';

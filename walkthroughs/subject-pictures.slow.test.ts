@@ -2,7 +2,7 @@
 // to draws its subject.
 import { expect, test } from 'vitest';
 import { flowOf } from '../lab-cluster/cluster/observe/observe-flow.ts';
-import { lessonFiles } from '../lab-cluster/command/lesson-folder.ts';
+import { lessonFiles } from '../lab-cluster/cli/lesson-folder.ts';
 import { startHeadless } from '../lab-cluster/features/course/lesson-run.ts';
 import { lessonOf } from '../lab-cluster/features/hand-in/answered-revision.ts';
 import { COURSE_FOLDER } from '../lab-cluster/testing/course/course.ts';

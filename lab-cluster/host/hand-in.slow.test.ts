@@ -1,6 +1,6 @@
 // Tests that a hand-in for the built-in course replays exactly, and gets the marks that its learner saw.
 import { expect, test } from 'vitest';
-import { lessonFiles } from '../command/lesson-folder.ts';
+import { lessonFiles } from '../cli/lesson-folder.ts';
 import { gradeHandIn } from '../features/hand-in/grade-hand-in.ts';
 import { COURSE_FOLDER } from '../testing/course/course.ts';
 import { Learner } from '../testing/hand-in/learner.ts';

@@ -78,25 +78,25 @@ const bundles = [
     options: { ...browser, format: 'iife' },
   },
   {
-    entry: 'lab-cluster/command/kubelab.ts',
+    entry: 'lab-cluster/cli/kubelab.ts',
     file: 'serve/kubelab.cjs',
     shipped: false,
     options: { ...node, format: 'cjs', banner: { js: '#!/usr/bin/env node' } },
   },
   {
-    entry: 'lab-cluster/command/program.ts',
+    entry: 'lab-cluster/cli/program.ts',
     file: 'serve/program.cjs',
     shipped: false,
     options: { ...node, format: 'cjs' },
   },
   {
-    entry: 'lab-cluster/command/rehearsal/thread-entry.ts',
+    entry: 'lab-cluster/cli/rehearsal/thread-entry.ts',
     file: 'serve/thread.cjs',
     shipped: false,
     options: { ...node, format: 'cjs' },
   },
   {
-    entry: 'lab-cluster/command/library/entry.ts',
+    entry: 'lab-cluster/cli/library/entry.ts',
     file: 'serve/library.cjs',
     shipped: false,
     options: { ...node, format: 'cjs' },
@@ -142,7 +142,7 @@ const bundles = [
   },
   { entry: 'webview/exam/main.ts', file: 'webview/exam.js', shipped: true, options: { ...browser, format: 'iife' } },
   {
-    entry: 'lab-cluster/command/demo/show-flow.ts',
+    entry: 'lab-cluster/cli/demo/show-flow.ts',
     file: 'demo/show-flow.cjs',
     shipped: false,
     options: { ...node, format: 'cjs' },

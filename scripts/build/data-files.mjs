@@ -12,7 +12,7 @@ const indexOf = (source, list) => ({ source, text: () => JSON.stringify(list()) 
 /** `source` is the file or folder from which each is made. */
 export const dataFiles = [
   { file: descriptions.file, ...copyOf(descriptions.data) },
-  { file: 'serve/library.d.cts', ...copyOf('lab-cluster/command/library/public-types.ts') },
+  { file: 'serve/library.d.cts', ...copyOf('lab-cluster/cli/library/public-types.ts') },
   { file: 'extension/course.json', ...indexOf('walkthroughs', courseIndex) },
   { file: 'extension/exam-tasks.json', ...indexOf('walkthroughs/exam-tasks', examIndex) },
   { file: 'extension/paths.json', ...indexOf('walkthroughs', pathIndex) },

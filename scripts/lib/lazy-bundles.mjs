@@ -339,13 +339,11 @@ export const lazyBundles = [
   }),
   lazyBundle({
     what: 'The commands of kubelab',
-    entry: 'lab-cluster/command/other-commands.ts',
+    entry: 'lab-cluster/cli/other-commands.ts',
     file: 'serve/commands.cjs',
-    loaders: [
-      { source: 'lab-cluster/command/load-other-commands.ts', load: 'loadOtherCommands', exported: 'commands' },
-    ],
+    loaders: [{ source: 'lab-cluster/cli/load-other-commands.ts', load: 'loadOtherCommands', exported: 'commands' }],
     ownModules:
-      /^lab-cluster\/(command|host|features\/(links|hand-in|change\/report)|unix\/compress|pictures\/(paint|layout|svg-file)|manifests\/(sources\/git|project\/project-(picture|notes)|validation\/picture))\b(?!.*\/load-)|^node:|^package.json$/,
+      /^lab-cluster\/(cli|host|features\/(links|hand-in|change\/report)|unix\/compress|pictures\/(paint|layout|svg-file)|manifests\/(sources\/git|project\/project-(picture|notes)|validation\/picture))\b(?!.*\/load-)|^node:|^package.json$/,
     isOnlyForCommand: true,
   }),
   lazyBundle({

@@ -7,7 +7,7 @@ import { root } from './paths.mjs';
 
 /** The judge, the model and the reports. The messages of Kubernetes and of programs come from other folders. */
 const WRITERS =
-  /^lab-cluster\/(explain\/judge\/(?!kubernetes-messages)|manifests\/application\/|features\/(try|rehearsal)\/|features\/cluster-commands\/why|command\/(verdict-lines|run|try)\.ts|base\/text\/(repair-harm|further-assumptions))/;
+  /^lab-cluster\/(explain\/judge\/(?!kubernetes-messages)|manifests\/application\/|features\/(try|rehearsal)\/|features\/cluster-commands\/why|cli\/(verdict-lines|run|try)\.ts|base\/text\/(repair-harm|further-assumptions))/;
 const SEARCHES = /^(includes|startsWith|endsWith|indexOf|lastIndexOf|split|replace|replaceAll|RegExp)$/;
 /** A sentence can have only its verb between the values: `has ${count}`. */
 const LONE_VERB = /^(has|sets|reports)$/;
@@ -23,7 +23,7 @@ export async function bundleWithNonsense(entry, outfile, rewrite) {
   const nonsense = {
     name: 'nonsense',
     setup({ onLoad }) {
-      onLoad({ filter: /[\\/](judge|application|features|command|text)[\\/].*\.ts$/ }, ({ path: whole }) => {
+      onLoad({ filter: /[\\/](judge|application|features|cli|text)[\\/].*\.ts$/ }, ({ path: whole }) => {
         const file = path.relative(root, whole).replaceAll(path.sep, '/');
         return WRITERS.test(file)
           ? { contents: rewrite(file, scrambled(file, readFileSync(whole, 'utf8'))), loader: 'ts' }

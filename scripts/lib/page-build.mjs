@@ -44,7 +44,7 @@ export const pageBundles = [
     shipped: true,
     options: { ...browser, format: 'esm' },
   },
-  { entry: 'lab-cluster/command/page/site.ts', file: 'page-code/site.mjs', shipped: false, options: forThisScript },
+  { entry: 'lab-cluster/cli/page/site.ts', file: 'page-code/site.mjs', shipped: false, options: forThisScript },
   {
     entry: 'extension/web-app/frame/outline.ts',
     file: 'page-code/outline.mjs',
@@ -95,7 +95,7 @@ export async function writePageKit(quality) {
   renameSync(draft, pageKit);
 }
 
-/** The `PageParts` of lab-cluster/command/page/site.ts. */
+/** The `PageParts` of lab-cluster/cli/page/site.ts. */
 async function pageParts(pictures = []) {
   const shipped = [...FILES, ...pictures, ...JSON.parse(read('dist/web/parts.json')), ...FOLDERS.flatMap(filesBelow)];
   const files = Object.fromEntries([

@@ -35,7 +35,7 @@ const EXCEPTIONS: readonly (readonly [files: RegExp, verbs: string | undefined, 
     'The types of their causes demand an Advice.',
   ],
   [
-    /^(extension|webview|lab-cluster\/(command|host|cluster\/wiring|features\/(course|exam|hand-in|review|paths|links|debug|cluster-commands)))\/|\/downloads\.ts$|\/change\/(report|touched\/unjudged)\//,
+    /^(extension|webview|lab-cluster\/(cli|host|cluster\/wiring|features\/(course|exam|hand-in|review|paths|links|debug|cluster-commands)))\/|\/downloads\.ts$|\/change\/(report|touched\/unjudged)\//,
     DESTRUCTIVE,
     'They tell users how to operate kubelab.',
   ],

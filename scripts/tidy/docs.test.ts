@@ -104,7 +104,7 @@ describe('the manual', () => {
 
   test('names only flags of kubelab that its help lists', () => {
     const sources = files.filter((file) =>
-      /^lab-cluster\/(command\/(usage|etcd-snapshot)|features\/cluster-commands\/[\w-]+)\.ts$/.test(file),
+      /^lab-cluster\/(cli\/(usage|etcd-snapshot)|features\/cluster-commands\/[\w-]+)\.ts$/.test(file),
     );
     const help = sources.map((file) => readSource(file).text).join('');
     const commands = pages.flatMap(({ text }) => matches(text, /`(?:npx --no )?(kubelab [^`]*)`/g));

@@ -120,7 +120,7 @@ describe('files', () => {
     const forbidden =
       /\bDate\.now\b|\bnew Date\(\s*\)|\bMath\.random\b|\bset(Timeout|Interval|Immediate)\b|\bperformance\.now\b|\bqueueMicrotask\b|\bconsole\./;
     const lab = product.filter(({ file }) =>
-      /^lab-cluster\/(?!command\/|host\/(?:node\/|browser\/|downloads\/|(?:web|pace)\.ts))/.test(file),
+      /^lab-cluster\/(?!cli\/|host\/(?:node\/|browser\/|downloads\/|(?:web|pace)\.ts))/.test(file),
     );
     const leaks = lab.flatMap(({ file, text }) =>
       codeOnly(text)
@@ -166,7 +166,7 @@ describe('files', () => {
   test('two files write to the terminal of the command, so that no harmful control sequence reaches it', () => {
     const writing = product.filter(
       ({ file, text }) =>
-        /^lab-cluster\/(command|host)\//.test(file) &&
+        /^lab-cluster\/(cli|host)\//.test(file) &&
         /\bprocess(\.std(out|err)|\[\w+\])\.write\b|\bconsole\./.test(codeOnly(text)),
     );
     expect(writing.map(({ file }) => file)).toEqual([

@@ -14,7 +14,7 @@ export const LAYERS: readonly string[] = [
   'cluster',
   'features',
   'host',
-  'command',
+  'cli',
 ];
 
 export interface ImportRule {
@@ -279,7 +279,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
 
   // The command uses the host directly, without a worker.
-  'lab-cluster/command': {
+  'lab-cluster/cli': {
     ours: lab(
       'base',
       'migrations',
@@ -294,22 +294,22 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     packages: ['node:*', 'yaml'],
   },
   // It reads the paths of a teacher.
-  'lab-cluster/command/page': {
-    ours: lab('base', 'migrations', 'index.ts', 'host', ...clientSide, 'command', 'features/paths', 'features/manual'),
+  'lab-cluster/cli/page': {
+    ours: lab('base', 'migrations', 'index.ts', 'host', ...clientSide, 'cli', 'features/paths', 'features/manual'),
     packages: ['node:*'],
   },
-  'lab-cluster/command/class': {
-    ours: lab('base', 'migrations', 'index.ts', 'host', ...clientSide, 'command', 'features/hand-in', 'features/paths'),
+  'lab-cluster/cli/class': {
+    ours: lab('base', 'migrations', 'index.ts', 'host', ...clientSide, 'cli', 'features/hand-in', 'features/paths'),
     packages: ['node:*', 'yaml'],
   },
-  'lab-cluster/command/change': {
+  'lab-cluster/cli/change': {
     ours: lab(
       'base',
       'migrations',
       'index.ts',
       'host',
       ...clientSide,
-      'command',
+      'cli',
       'features/cluster-commands',
       'features/change',
       'features/runner/result/result.ts',
@@ -318,18 +318,18 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     packages: ['node:*'],
   },
   // Its threads play the single runs of a rehearsal.
-  'lab-cluster/command/rehearsal': {
-    ours: lab('base', 'migrations', 'index.ts', 'host', ...clientSide, 'command', 'features/rehearsal'),
+  'lab-cluster/cli/rehearsal': {
+    ours: lab('base', 'migrations', 'index.ts', 'host', ...clientSide, 'cli', 'features/rehearsal'),
     packages: ['node:*'],
   },
   // It reads the flags of kube-apiserver as a static pod does.
-  'lab-cluster/command/envtest': {
+  'lab-cluster/cli/envtest': {
     ours: lab(
       'base',
       'migrations',
       'index.ts',
       'host',
-      'command',
+      'cli',
       'features/cluster-commands',
       'components/control-plane/load-control-plane.ts',
     ),

@@ -8,7 +8,7 @@ const PROGRAMS = [
   'extension/main.ts',
   'extension/editor/manifest-worker.ts',
   'lab-cluster/host/node/worker.ts',
-  'lab-cluster/command/program.ts',
+  'lab-cluster/cli/program.ts',
 ];
 const LAZY =
   /^lab-cluster\/(?:clients\/(?:helm|go-template)\/|manifests\/sources\/(?:chart\/|source-reader|checked-source))/;

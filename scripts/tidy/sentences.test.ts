@@ -45,7 +45,7 @@ const EXCEPTIONS = [
   // The words of Kubernetes, of other programs, and of libraries.
   /\/lab-cluster\/(api|unix|components|clients)\/|\/node_modules\//,
   // Here `text` is a file, a word or a command of the user, the prose of a lesson, or a line that is being laid out.
-  /\/(extension|webview|lab-cluster\/(base|command|host|pictures))\/(?!text\/(repair-harm|further-assumptions)|sim\/(decision|span-texts)).*\.text$/,
+  /\/(extension|webview|lab-cluster\/(base|cli|host|pictures))\/(?!text\/(repair-harm|further-assumptions)|sim\/(decision|span-texts)).*\.text$/,
   /\/manifests\/(?!application\/model-types).*\.text$/,
   /\/features\/(change\/(touched\/(entries|templates|owners)|report|effects\/pods\/restricted)|cluster-commands|computer|course|hand-in|manual|review).*\.text$/,
   /\/(cluster\/(cluster-types|observe\/observe-gaps|traffic\/traffic-types)|planted)\.ts \w+\.text$/,

@@ -2,7 +2,7 @@
 import { chooseAction } from '../drive/cluster-page.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Locator } from 'playwright-core';
-import { lessonAt } from '../../../lab-cluster/command/lesson-folder.ts';
+import { lessonAt } from '../../../lab-cluster/cli/lesson-folder.ts';
 import { type PageTab, paste } from './driver.ts';
 import { editedText, solutionSteps } from './solution-steps.ts';
 import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';

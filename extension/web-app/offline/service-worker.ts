@@ -3,7 +3,7 @@
 import type { OfflinePacks } from '../../../lab-cluster/base/text/page-packs.ts';
 
 /**
- * `command/page/site.ts` defines it above this code. So each release has another script, which the browser then
+ * `cli/page/site.ts` defines it above this code. So each release has another script, which the browser then
  * installs.
  */
 declare const kubelabPacks: OfflinePacks;

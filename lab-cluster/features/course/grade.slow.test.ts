@@ -1,6 +1,6 @@
 // Grades submissions that try to fool or stall the grade, and right ones in unusual forms.
 import { expect, test } from 'vitest';
-import { readFolder } from '../../command/lesson-folder.ts';
+import { readFolder } from '../../cli/lesson-folder.ts';
 import { COURSE_FOLDER, courseLesson, lessonOf, problemsIn } from '../../testing/course/course.ts';
 import { solutionTrials } from './check-lesson.ts';
 import { type GradedTask, grade } from './grade.ts';

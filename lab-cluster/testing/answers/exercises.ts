@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
 import { createRng } from '../../base/sim/rng.ts';
-import { lessonAt } from '../../command/lesson-folder.ts';
+import { lessonAt } from '../../cli/lesson-folder.ts';
 import { goalsAfterScript } from '../../features/course/grade.ts';
 import type { Goal, Lesson } from '../../features/course/lesson.ts';
 import { failureOf, startHeadless } from '../../features/course/lesson-run.ts';

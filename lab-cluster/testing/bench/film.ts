@@ -1,6 +1,6 @@
 // Measures the CPU time of the café's last check with and without its film, in turns. Prints one line of JSON.
 // Arguments: the lesson's folder, and the number of rounds.
-import { lessonAt } from '../../command/lesson-folder.ts';
+import { lessonAt } from '../../cli/lesson-folder.ts';
 import { loadMilestones } from '../../features/course/milestone/load-milestones.ts';
 import { cpuSeconds } from './measure.ts';
 

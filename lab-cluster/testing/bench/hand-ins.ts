@@ -2,7 +2,7 @@
 // number.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { lessonFiles } from '../../command/lesson-folder.ts';
+import { lessonFiles } from '../../cli/lesson-folder.ts';
 import { nameOf } from '../../features/paths/course-index.ts';
 import { randomLearner } from '../hand-in/random-learner.ts';
 

@@ -7,7 +7,7 @@ import { FileObjects } from '../../manifests/validation/assist/known-objects.ts'
 import { knownImages } from '../../components/node/images/known-images.ts';
 import { noSurroundings } from '../../manifests/validation/assist/surroundings.ts';
 import { readText, roleOfFile } from '../../manifests/validation/manifest-file.node.ts';
-import { readingOf } from '../../command/check-file.ts';
+import { readingOf } from '../../cli/check-file.ts';
 import { manifestFiles } from '../oracle/manifest-files.node.ts';
 import { type Hidden, hiddenParts, mistakesIn } from './cases.ts';
 import type { OpenApi } from './openapi.ts';

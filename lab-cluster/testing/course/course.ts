@@ -6,7 +6,7 @@ import { stringify } from 'yaml';
 import type { Trial } from '../../features/course/check-lesson.ts';
 import type { Lesson } from '../../features/course/lesson.ts';
 import { readLesson } from '../../features/course/read-lesson.ts';
-import { lessonAt } from '../../command/lesson-folder.ts';
+import { lessonAt } from '../../cli/lesson-folder.ts';
 
 export const COURSE_FOLDER = fileURLToPath(new URL('../../../walkthroughs/', import.meta.url));
 

@@ -2,8 +2,8 @@
 // prints a line for each file.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { materialOf } from '../../command/class/class-files.ts';
-import type { GradeArguments } from '../../command/course-arguments.ts';
+import { materialOf } from '../../cli/class/class-files.ts';
+import type { GradeArguments } from '../../cli/course-arguments.ts';
 import { runnable } from '../../features/course/solution/runnable.ts';
 import { lessonOf } from '../../features/hand-in/answered-revision.ts';
 import { scoreText } from '../../features/hand-in/class/class-table.ts';

@@ -25,7 +25,7 @@ export const NOT_RUN: readonly { readonly begins: string; readonly reason: strin
   { begins: 'node webview/dev/', reason: 'needs a browser, and only saves screenshots' },
   {
     begins: 'KUBEBUILDER_ASSETS=',
-    reason: 'needs Go and an operator. The tests of `command/envtest/` start the programs as envtest does',
+    reason: 'needs Go and an operator. The tests of `cli/envtest/` start the programs as envtest does',
   },
   {
     begins: 'code --install-extension',
@@ -44,7 +44,7 @@ export const NOT_RUN: readonly { readonly begins: string; readonly reason: strin
   },
   {
     begins: 'kubelab what-if',
-    reason: 'needs a terminal or a served cluster, which `command/what-if.slow.test.ts` has',
+    reason: 'needs a terminal or a served cluster, which `cli/what-if.slow.test.ts` has',
   },
 ];
 

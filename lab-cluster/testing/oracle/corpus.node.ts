@@ -3,7 +3,7 @@
 // editor misses, and totals.
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
-import { readingOf } from '../../command/check-file.ts';
+import { readingOf } from '../../cli/check-file.ts';
 import { manifestFiles } from './manifest-files.node.ts';
 import { readText, roleOfFile } from '../../manifests/validation/manifest-file.node.ts';
 import type { ManifestOutline, Problem } from '../../manifests/validation/manifest-types.ts';

@@ -3,7 +3,7 @@ import { type KubeObject, keyOf } from '../../api/shared/object/object.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { Cause } from '../../explain/judge/cause.ts';
 import type { Why } from '../../explain/judge/why.ts';
-import { verdictLines } from '../../command/verdict-lines.ts';
+import { verdictLines } from '../../cli/verdict-lines.ts';
 import { brokenStates } from '../../explain/view-model/judged-picture.ts';
 
 export interface Answer {

@@ -16,7 +16,7 @@ import { Lab } from '../../lab.ts';
 import { startLesson } from '../../methods/start-lesson.ts';
 import { nodePlatform } from '../platform.ts';
 import { openSavedFolder } from './saved-folder.ts';
-import { readFolder } from '../../../command/lesson-folder.ts';
+import { readFolder } from '../../../cli/lesson-folder.ts';
 
 const root = mkdtempSync(path.join(tmpdir(), 'kubelab-lessons-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { runSnapshotCommand } from '../../../command/etcd-snapshot.ts';
+import { runSnapshotCommand } from '../../../cli/etcd-snapshot.ts';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import type { SavedState } from '../../../index.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';

@@ -8,7 +8,7 @@ import { packetAction } from '../../../cluster/inputs/packet-action.ts';
 import { parseTaggedJson, taggedJson } from '../../../cluster/time/session-json.ts';
 import { fingerprintOf } from '../../../testing/sessions/random-session.ts';
 import { TypedLab } from '../../../testing/sessions/typed-lab.ts';
-import { runSessionCommand } from '../../../command/session-commands.ts';
+import { runSessionCommand } from '../../../cli/session-commands.ts';
 import { readSessionFile, writeSessionFile } from './session-file.ts';
 import { version } from '../../../../package.json';
 import { RELEASE } from '../../../base/release.ts';

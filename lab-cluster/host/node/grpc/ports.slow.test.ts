@@ -15,9 +15,9 @@ import {
   type ResponseOf,
 } from '../../../components/etcd-api/messages.ts';
 import { decode, encode } from '../../../components/etcd-api/wire.ts';
-import { parseArguments, type ServeArguments } from '../../../command/arguments.ts';
-import { serve } from '../../../command/serve.ts';
-import { runSnapshotCommand } from '../../../command/etcd-snapshot.ts';
+import { parseArguments, type ServeArguments } from '../../../cli/arguments.ts';
+import { serve } from '../../../cli/serve.ts';
+import { runSnapshotCommand } from '../../../cli/etcd-snapshot.ts';
 import { needs } from '../../../testing/skip.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-etcd-'));

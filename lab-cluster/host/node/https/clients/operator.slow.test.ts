@@ -22,9 +22,9 @@ import {
   FINALIZER,
   startBoatWebhook,
 } from '../../../../testing/fixtures/boat-operator.ts';
-import { parseArguments, type ServeArguments } from '../../../../command/arguments.ts';
+import { parseArguments, type ServeArguments } from '../../../../cli/arguments.ts';
 import { createAuthority, createSigned } from '../certificates.ts';
-import { serve } from '../../../../command/serve.ts';
+import { serve } from '../../../../cli/serve.ts';
 
 const { namespace } = BOATS;
 const data = mkdtempSync(path.join(tmpdir(), 'kubelab-operator-'));
