@@ -1,6 +1,6 @@
-// Starts an npm script: run.mjs NAME [ARGUMENT …] runs scripts/NAME.mjs, and so does run.mjs tool NAME [ARGUMENT …]. It
-// first installs the npm packages if they are missing, so every script works in a new clone. With --help it prints the
-// script's opening comment instead.
+// Starts an npm script: `run.mjs FOLDER/NAME [ARGUMENT …]` runs scripts/FOLDER/NAME.mjs, and `run.mjs tool NAME` runs a
+// tool. It first installs the npm packages if they are missing, so every script works in a new clone. With --help it
+// prints the script's opening comment instead.
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ensurePackages } from './lib/packages.mjs';
@@ -16,7 +16,7 @@ else await runScript(command, words);
 
 async function runTool(name, rest) {
   if (name === undefined || isHelp(name)) return console.log(toolList());
-  if (TOOLS.includes(name)) return runScript(name, rest);
+  if (TOOLS.has(name)) return runScript(TOOLS.get(name), rest);
   console.error(`There is no tool "${name}". "npm run tool" lists them.`);
   process.exitCode = 2;
 }
@@ -27,6 +27,6 @@ async function runScript(name, rest) {
   if (help !== undefined) return console.log(help);
   process.argv.splice(1, Infinity, path.join(root, script), ...rest);
   // npm start installs only the packages that it needs.
-  if (name !== 'start') await ensurePackages(console.log);
+  if (name !== 'start/start') await ensurePackages(console.log);
   await import(pathToFileURL(process.argv[1]).href);
 }

@@ -23,8 +23,8 @@ test.each(commands)('%s starts through run.mjs, and both its help and the manual
 
 test('the list names each tool, and the help of each tool says how to run it', () => {
   const { stdout, status } = run('tool');
-  expect([status, stdout.match(/^ {2}\S+/gm)?.map((name) => name.trim())]).toEqual([0, TOOLS]);
-  expect(TOOLS.filter((name) => !help(name).includes(`npm run tool -- ${name}`))).toEqual([]);
+  expect([status, stdout.match(/^ {2}\S+/gm)?.map((name) => name.trim())]).toEqual([0, [...TOOLS.keys()]]);
+  expect([...TOOLS].filter(([name, script]) => !help(script).includes(`npm run tool -- ${name}`))).toEqual([]);
 });
 
 test('an unknown tool is an error that says how to list them', () => {

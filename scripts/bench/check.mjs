@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { fileOfImport } from '../known-kinds/read-models.mjs';
-import { readValidator } from '../known-kinds/read-validators.mjs';
+import { fileOfImport } from '../generate/known-kinds/read-models.mjs';
+import { readValidator } from '../generate/known-kinds/read-validators.mjs';
 import { bundleForNode } from '../lib/bundle.mjs';
 import { mustRun } from '../lib/exec.mjs';
 import { root } from '../lib/paths.mjs';

@@ -19,7 +19,7 @@ const documentCount = 1000;
 
 export async function measureEditor({ quick, say }) {
   await installCodeServer(say);
-  await mustRun(process.execPath, ['scripts/package.mjs', '--built']);
+  await mustRun(process.execPath, ['scripts/release/package.mjs', '--built']);
   const program = await ensureLanguageServer(say);
   const folder = await mkdtemp(path.join(tmpdir(), 'kubelab-editor-'));
   const load = async (entry) => import(pathToFileURL(await bundleForNode(entry)).href);
@@ -41,7 +41,8 @@ export async function measureEditor({ quick, say }) {
 export async function measureKeystrokes({ quick, say, other }) {
   const checkouts = [root, other].filter(Boolean);
   await installCodeServer(say);
-  for (const cwd of checkouts) await mustRun(process.execPath, ['scripts/package.mjs', '--built'], { cwd });
+  for (const cwd of checkouts)
+    await mustRun(process.execPath, ['scripts/run.mjs', 'tool', 'package', '--built'], { cwd });
   const samples = checkouts.map(() => []);
   for (let round = 0; round < (quick ? 1 : 2); round++) {
     const turns = [...checkouts.entries()];

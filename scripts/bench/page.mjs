@@ -17,7 +17,7 @@ import { median } from './median.mjs';
 export async function measurePage({ quick, say }) {
   await writePage();
   await installCodeServer(say);
-  await mustRun(process.execPath, ['scripts/package.mjs', '--built']);
+  await mustRun(process.execPath, ['scripts/release/package.mjs', '--built']);
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/bench/first-pod.ts')).href);
   const [site, browser] = [await drive.serveSite(), await launchBrowser(await ensureChromium(say))];
   const rounds = [];

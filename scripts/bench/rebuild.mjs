@@ -29,7 +29,10 @@ const AIM_MS = 2000;
 export function measureRebuild({ quick }) {
   return inCopyOf(SOURCES, {}, async (folder) => {
     symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
-    const dev = spawn(process.execPath, ['scripts/dev.mjs'], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
+    const dev = spawn(process.execPath, ['scripts/build/dev.mjs'], {
+      cwd: folder,
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
     const closed = once(dev, 'close');
     const lines = createInterface({ input: dev.stdout })[Symbol.asyncIterator]();
     try {

@@ -41,7 +41,7 @@ exports.activate = async () => {
 
 export async function measureUnused({ quick, say }) {
   await installCodeServer(say);
-  await mustRun(process.execPath, ['scripts/package.mjs', '--built']);
+  await mustRun(process.execPath, ['scripts/release/package.mjs', '--built']);
   const probe = await packSmallExtension(PROBE, 'onStartupFinished');
   const browser = await launchBrowser(await ensureChromium(say));
   const rounds = [];

@@ -25,7 +25,7 @@ export async function measureView({ quick, say, other }) {
   await installCodeServer(say);
   for (const cwd of checkouts)
     if (cwd === root || !existsSync(vsixOf(cwd)))
-      await mustRun(process.execPath, ['scripts/package.mjs', '--built'], { cwd });
+      await mustRun(process.execPath, ['scripts/run.mjs', 'tool', 'package', '--built'], { cwd });
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/drive/measure.ts')).href);
   const browser = await launchBrowser(await ensureChromium(say));
   const samples = checkouts.map(() => []);

@@ -20,7 +20,7 @@ const roomy = { 'kubelab.workers': 20 };
 
 export async function measureVscode({ quick, say }) {
   await installCodeServer(say);
-  await mustRun(process.execPath, ['scripts/package.mjs', '--built']);
+  await mustRun(process.execPath, ['scripts/release/package.mjs', '--built']);
   const browser = await launchBrowser(await ensureChromium(say));
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/drive/measure.ts')).href);
   try {

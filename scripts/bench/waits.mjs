@@ -25,7 +25,8 @@ export async function measureWaits({ quick, say, other, part = 'all' }) {
   const checkouts = [root, other].filter(Boolean);
   const rounds = quick ? 1 : part !== 'all' ? 4 : other === undefined ? 3 : COMPARED_ROUNDS;
   await installCodeServer(say);
-  for (const cwd of checkouts) await mustRun(process.execPath, ['scripts/run.mjs', 'package', '--built'], { cwd });
+  for (const cwd of checkouts)
+    await mustRun(process.execPath, ['scripts/run.mjs', 'tool', 'package', '--built'], { cwd });
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/bench/waits.ts')).href);
   const browser = await launchBrowser(await ensureChromium(say));
   const samples = checkouts.map(() => []);

@@ -1,5 +1,5 @@
-// Finds the links in a package that lead to a file which the package lacks. scripts/manual.test.ts checks those inside
-// the manual. It doesn't open addresses on the internet, so a release can still have dead links to those.
+// Finds the links in a package that lead to a file which the package lacks. scripts/release/manual.test.ts checks those
+// inside the manual. It doesn't open addresses on the internet, so a release can still have dead links to those.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { gunzipSync, unzipSync } from 'fflate';

@@ -10,7 +10,7 @@ import { root } from './paths.mjs';
 /** Returns the package's `filename` in `folder`, its `files`, and its `size` in bytes. It first completes the build. */
 export async function packCommand(folder, publicUrl) {
   const read = (name) => readFileSync(path.join(root, name), 'utf8');
-  await mustRun(process.execPath, ['scripts/build.mjs', '--command', '--small']);
+  await mustRun(process.execPath, ['scripts/build/build.mjs', '--command', '--small']);
   const listed = [...read('.npmignore').matchAll(/^!\/(.+)/gm)].map(([, pattern]) => pattern);
   // The list also names each folder above a file.
   const included = listed.filter((name) => !listed.some((other) => other.startsWith(`${name}/`)));

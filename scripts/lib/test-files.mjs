@@ -8,7 +8,7 @@ const FOLDERS = ['lab-cluster', 'extension', 'webview', 'walkthroughs', 'scripts
 /** The first match counts. */
 const PATTERNS = {
   // Rules about the text of the source, the manual and the packages.
-  rules: /^scripts\/(tidy\/|(details-page|manual|packed-files|publishing|reference-pages|release|run)\.test)/,
+  rules: /^scripts\/(tidy\/|release\/(?!notices)|generate\/|run\.test)/,
   browser: /\.browser\.test\.ts$/,
   // Generated inputs and combinations.
   sweep: /\.sweep\.test\.ts$/,

@@ -7,5 +7,5 @@ export async function setup(project) {
 }
 
 async function generate() {
-  await mustRun(process.execPath, ['scripts/generate.mjs']);
+  await mustRun(process.execPath, ['scripts/generate/generate.mjs']);
 }

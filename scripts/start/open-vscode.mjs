@@ -33,7 +33,7 @@ export async function openCodeServer() {
   if (!isCodeServerInstalled())
     console.log('Installing VS Code for the browser into .cache/code-server (0.8 GB, only this once).');
   await installCodeServer(console.log);
-  await runStep('Packaging the extension', ['scripts/package.mjs', '--built']);
+  await runStep('Packaging the extension', ['scripts/release/package.mjs', '--built']);
   const profile = profileIn(path.join(startFolder, 'browser'), SETTINGS);
   await step('Installing the extension', () => installVsix(profile, vsixFile));
   const texts = path.join(profile.folder, 'login.json');

@@ -81,15 +81,18 @@ test('the usual port is used unless it is taken', async () => {
   expect(await lastingPort(usual)).toBe(usual);
 });
 
-test.each(['scripts/start.mjs', 'scripts/package.mjs'])('%s loads before the npm packages are installed', (script) => {
-  const reached = new Set([script]);
-  for (const file of reached) {
-    // Only the statements at the top count. Comments name the types of packages.
-    const text = file.endsWith('.mjs') ? (readSource(file).text.split(/\r?\n\r?\n/)[0] ?? '') : '';
-    for (const { target } of importsOf({ file, text, isTest: false })) reached.add(target);
-  }
-  expect([...reached].filter((file) => !file.endsWith('.mjs'))).toEqual(['node:*']);
-});
+test.each(['scripts/start/start.mjs', 'scripts/release/package.mjs'])(
+  '%s loads before the npm packages are installed',
+  (script) => {
+    const reached = new Set([script]);
+    for (const file of reached) {
+      // Only the statements at the top count. Comments name the types of packages.
+      const text = file.endsWith('.mjs') ? (readSource(file).text.split(/\r?\n\r?\n/)[0] ?? '') : '';
+      for (const { target } of importsOf({ file, text, isTest: false })) reached.add(target);
+    }
+    expect([...reached].filter((file) => !file.endsWith('.mjs'))).toEqual(['node:*']);
+  },
+);
 
 test('the short installation has each package that the bundles contain, and no test runner', () => {
   const { devDependencies } = JSON.parse(readSource('package.json').text) as { readonly devDependencies: object };

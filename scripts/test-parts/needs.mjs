@@ -12,7 +12,11 @@ const isCi = process.env.CI === 'true';
 
 const PROVIDERS = {
   async build() {
-    for (const words of [['scripts/build.mjs'], ['scripts/page.mjs', '--built'], ['scripts/package.mjs', '--built']])
+    for (const words of [
+      ['scripts/build/build.mjs'],
+      ['scripts/build/page.mjs', '--built'],
+      ['scripts/release/package.mjs', '--built'],
+    ])
       await mustRun(process.execPath, words);
   },
   Chromium: () => ensureChromium(console.log),

@@ -17,8 +17,8 @@ const JUDGE = ['testing/verdicts/'];
 const COURSE = ['features/course/', 'features/exam/', 'testing/answers/'];
 
 const unit = (kind, paths = [], except = []) =>
-  ['unit.mjs', ...paths, `--${kind}`, '--slice', ...except.map((path) => `--except=${path}`)].join(' ');
-const vscode = (only) => `e2e.mjs --packaged --no-screenshots --lean --slice --only ${only}`;
+  ['test-parts/unit.mjs', ...paths, `--${kind}`, '--slice', ...except.map((path) => `--except=${path}`)].join(' ');
+const vscode = (only) => `hosts/e2e.mjs --packaged --no-screenshots --lean --slice --only ${only}`;
 
 /** @type {(name: string, tier: Part['tier'], needs: Part['needs'], command: string) => Part} */
 const part = (name, tier, needs, command) => ({ name, tier, needs, command });
@@ -26,8 +26,8 @@ const part = (name, tier, needs, command) => ({ name, tier, needs, command });
 /** Two parts run at a time, in this order. The last ones use all processors, so that none is idle at the end. */
 export const PARTS = [
   part('quick', 'npm test', [], unit('quick')),
-  part('check', '.ci/run', [], 'check.mjs'),
-  part('packages', '.ci/run', ['build', 'VS Code'], 'package.mjs --packaged --check'),
+  part('check', '.ci/run', [], 'tidy/check.mjs'),
+  part('packages', '.ci/run', ['build', 'VS Code'], 'release/package.mjs --packaged --check'),
   part('vscode-journey', '.ci/run', ['build', 'VS Code'], vscode('journey')),
   part('web-journey', '.ci/run', ['build', 'Chromium'], unit('browser', WEB_JOURNEY)),
 
@@ -45,19 +45,19 @@ export const PARTS = [
   part('web-storage', 'test:all', ['build', 'Chromium'], unit('browser', WEB_STORAGE, [...WEB_JOURNEY, ...WEB_LIFE])),
   part('web-life', 'test:all', ['build', 'Chromium'], unit('browser', WEB_LIFE)),
   part('web-sharing', 'test:all', ['build', 'Chromium', 'WebKit'], unit('browser', WEB_SHARING)),
-  part('web-course', 'test:all', ['build', 'Chromium'], 'page-course.mjs --slice'),
-  part('cluster-view', 'test:all', ['Chromium'], 'view.mjs --slice'),
-  part('determinism', 'test:all', ['Chromium', 'VS Code'], 'determinism.mjs'),
-  part('git-install', 'test:all', ['build'], 'package.mjs --packaged --check-git'),
-  part('windows', 'test:all', ['build'], 'windows.mjs --built --slice'),
-  part('kills', 'test:all', ['build'], 'kills.mjs --slice'),
-  part('soak', 'test:all', [], 'soak.mjs --slice'),
-  part('updates', 'test:all', [], 'updates.mjs --slice'),
-  part('hand-ins', 'test:all', [], 'hand-ins.mjs --slice'),
+  part('web-course', 'test:all', ['build', 'Chromium'], 'hosts/page-course.mjs --slice'),
+  part('cluster-view', 'test:all', ['Chromium'], 'hosts/view.mjs --slice'),
+  part('determinism', 'test:all', ['Chromium', 'VS Code'], 'hosts/determinism.mjs'),
+  part('git-install', 'test:all', ['build'], 'release/package.mjs --packaged --check-git'),
+  part('windows', 'test:all', ['build'], 'hosts/windows.mjs --built --slice'),
+  part('kills', 'test:all', ['build'], 'sweeps/kills.mjs --slice'),
+  part('soak', 'test:all', [], 'sweeps/soak.mjs --slice'),
+  part('updates', 'test:all', [], 'sweeps/updates.mjs --slice'),
+  part('hand-ins', 'test:all', [], 'sweeps/hand-ins.mjs --slice'),
   part('judge-sweeps', 'test:all', [], unit('sweep', JUDGE)),
   part('sweeps', 'test:all', ['build'], unit('sweep', [], JUDGE)),
 
-  part('kubectl', '.ci/run', [], 'kubectl.mjs --slice'),
+  part('kubectl', '.ci/run', [], 'compare/kubectl.mjs --slice'),
   part('course', '.ci/run', [], unit('slow', COURSE)),
   part('cases', '.ci/run', ['build'], unit('slow', [], COURSE)),
 ];

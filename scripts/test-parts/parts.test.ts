@@ -7,7 +7,7 @@ import { type Part, PARTS } from './parts.mjs';
 const argumentsOf = (script: string, parts: readonly Part[]): readonly string[][] =>
   parts.filter(({ command }) => command.startsWith(script)).map(({ command }) => command.split(' ').slice(1));
 const filesOf = (parts: readonly Part[]): readonly string[] =>
-  argumentsOf('unit.mjs', parts)
+  argumentsOf('test-parts/unit.mjs', parts)
     .flatMap((words) => readChoice(words).files)
     .sort();
 
@@ -21,8 +21,8 @@ test('.ci/run always runs all written cases', () => {
 });
 
 test('each usual window of npm run tool -- e2e belongs to exactly one part', () => {
-  const table = /^const usualParts = \{$[^]*?^\};$/m.exec(readSource('scripts/e2e.mjs').text)?.[0] ?? '';
+  const table = /^const usualParts = \{$[^]*?^\};$/m.exec(readSource('scripts/hosts/e2e.mjs').text)?.[0] ?? '';
   const usual = table.match(/(?<=^ {2})\w+(?=[:,])/gm) ?? [];
-  const inParts = argumentsOf('e2e.mjs', PARTS).flatMap((words) => words.at(-1)?.split(',') ?? []);
+  const inParts = argumentsOf('hosts/e2e.mjs', PARTS).flatMap((words) => words.at(-1)?.split(',') ?? []);
   expect(inParts.toSorted()).toEqual(usual.toSorted());
 });

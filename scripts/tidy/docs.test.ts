@@ -99,7 +99,7 @@ describe('the manual', () => {
     ];
     expect(matches(text, /`(kubelab\.(?!html`)[\w.]+)`/g).filter((id) => !ids.includes(id))).toEqual([]);
     expect(matches(text, /npm run ([\w:-]+)/g).filter((name) => !(name in scripts))).toEqual([]);
-    expect(matches(text, /npm run tool -- ([a-z][\w-]+)/g).filter((name) => !TOOLS.includes(name))).toEqual([]);
+    expect(matches(text, /npm run tool -- ([a-z][\w-]+)/g).filter((name) => !TOOLS.has(name))).toEqual([]);
   });
 
   test('names only flags of kubelab that its help lists', () => {

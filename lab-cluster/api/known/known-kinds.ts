@@ -1,4 +1,4 @@
-// The definitions of common custom kinds, unpacked from the table that scripts/generate-known-kinds.mjs writes. Load it
+// The definitions of common custom kinds, unpacked from the table that scripts/generate/known-kinds.mjs writes. Load it
 // with its loader.
 import type { CustomResourceDefinition, JSONSchemaProps } from '../apiextensions/custom-resource-definition/types.ts';
 import { knownKindsJson } from '../generated/known-kinds.ts';

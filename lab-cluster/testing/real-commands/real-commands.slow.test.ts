@@ -1,6 +1,6 @@
 // Tries every subcommand and flag of the real programs with `--help`: each is accepted, or its message says that it is
-// not simulated. `scripts/record-commands.mjs` has recorded the names of kubectl and kubeadm 1.34, Helm 4.2 and Docker
-// 29.5. Those of etcdctl and etcdutl 3.6 and of crictl 1.34 come from their sources.
+// not simulated. `scripts/record/record-commands.mjs` has recorded the names of kubectl and kubeadm 1.34, Helm 4.2 and
+// Docker 29.5. Those of etcdctl and etcdutl 3.6 and of crictl 1.34 come from their sources.
 // The test doesn't cover hidden flags, or the flags of later versions.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// Reads the facts about each field of Kubernetes' Go types from go-types.json, which scripts/generate-go-types.mjs
+// Reads the facts about each field of Kubernetes' Go types from go-types.json, which scripts/generate/go-types.mjs
 // writes. A function without a release sees the fields of all releases. That suits code that prints or merges objects,
 // which are decoded already.
 import { NEWEST_RELEASE, type Release } from '../releases/release.ts';
