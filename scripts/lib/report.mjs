@@ -28,13 +28,17 @@ export function createReport() {
     },
     /** Prints the last lines and ends the process. */
     end() {
-      for (const [reason, count] of skipped) console.log(`${count} skipped: ${reason}`);
-      console.log(
-        `${passed} passed, ${failed} failed, ${[...skipped.values()].reduce((sum, count) => sum + count, 0)} skipped`,
-      );
+      for (const line of countLines({ passed, failed, skipped })) console.log(line);
       process.exit(failed === 0 ? 0 : 1);
     },
   };
+}
+
+/** The last lines of a test script. `skipped` has a number for each reason. */
+export function countLines({ passed, failed, skipped }) {
+  const reasons = [...skipped].map(([reason, count]) => `${count} skipped: ${reason}`);
+  const sum = [...skipped.values()].reduce((all, count) => all + count, 0);
+  return [...reasons, `${passed} passed, ${failed} failed, ${sum} skipped`];
 }
 
 /** Reads the counts from a script's output. A script that fails without counts has one failure. */

@@ -74,9 +74,9 @@ describe('files', () => {
   test('names are kebab-case', () => {
     const odd = sources.filter(
       ({ file }) =>
-        !/^[a-z0-9]+(-[a-z0-9]+)*(\.(((slow|sweep|browser)\.)?test|node|worker))?\.ts$/.test(
+        !/^[a-z0-9]+(-[a-z0-9]+)*(\.(((slow|sweep|browser)\.)?test|spec|node|worker))?\.ts$/.test(
           path.posix.basename(file),
-        ) && file !== 'vitest.config.ts',
+        ) && !['vitest.config.ts', 'playwright.config.ts'].includes(file),
     );
     expect(odd.map(({ file }) => file)).toEqual([]);
   });
