@@ -1,6 +1,6 @@
 // Measures the view in Chromium during a rolling update of 1000 pods, and with an application of 100 workloads: first
-// paint, frame rate and script time. node webview/dev/measure.mjs OUT [WORD]: WORD selects the scenes whose name
-// contains it.
+// paint, frame rate and script time.
+//   node webview/dev/measure.mjs OUT [WORD]: WORD selects the scenes whose name contains it.
 import { mkdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import path from 'node:path';

@@ -1,9 +1,13 @@
 // Shoots the Architecture tab of a live cluster: its typical states (cluster-stories.mjs), or each step of the replay
-// of shell commands. node webview/dev/shoot-cluster.mjs OUT [--themes dark,light] [--sizes 510x660,1400x850] [--scale
-// 2] [STATE[:THEME:SIZE] …] node webview/dev/shoot-cluster.mjs OUT [--preset NAME] [--workers N] [--setup COMMANDS]
-// [--seconds 60] --replay COMMAND [--replay …] node webview/dev/shoot-cluster.mjs OUT [--kubernetes MINOR] [--file
-// MANIFESTS …] [--setup COMMANDS] [--no-card] --request COMMAND [--request …] node webview/dev/shoot-cluster.mjs OUT
-// [--file MANIFESTS …] [--setup COMMANDS] [--seconds 60] [--no-card] --workload PLURAL/NAMESPACE/NAME …
+// of shell commands.
+//   node webview/dev/shoot-cluster.mjs OUT [--themes dark,light] [--sizes 510x660,1400x850] [--scale 2]
+//     [STATE[:THEME:SIZE] …]
+//   node webview/dev/shoot-cluster.mjs OUT [--preset NAME] [--workers N] [--setup COMMANDS] [--seconds 60]
+//     --replay COMMAND [--replay …]
+//   node webview/dev/shoot-cluster.mjs OUT [--kubernetes MINOR] [--file MANIFESTS …] [--setup COMMANDS] [--no-card]
+//     --request COMMAND [--request …]
+//   node webview/dev/shoot-cluster.mjs OUT [--file MANIFESTS …] [--setup COMMANDS] [--seconds 60] [--no-card]
+//     --workload PLURAL/NAMESPACE/NAME …
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';

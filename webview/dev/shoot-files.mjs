@@ -1,7 +1,9 @@
 // Applies YAML files to a live cluster, and takes screenshots of the view. One cluster serves all themes and sizes of a
-// file. node webview/dev/shoot-files.mjs OUT [--themes=dark,light] [--sizes=530x400,1000x700] [--do=skip~60000]
-// [--hash=tab=cluster] FILE|FOLDER … FILE+FILE applies several to one cluster. --do: the actions after Apply
-// (live-lab.ts). --hash: more settings of the page (dev.ts).
+// file.
+//   node webview/dev/shoot-files.mjs OUT [--themes=dark,light] [--sizes=530x400,1000x700] [--do=skip~60000]
+//     [--hash=tab=cluster] FILE|FOLDER …
+// FILE+FILE applies several to one cluster. --do: the actions after Apply (live-lab.ts). --hash: more settings of the
+// page (dev.ts).
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { servePage } from './serve-page.mjs';

@@ -1,7 +1,8 @@
 // Plays lessons with their own solutions, and makes contact sheets with the picture of each task. Sheets take the
 // themes and sizes in turn. A lesson's task is shown when it is solved, a drill at its start. Names choose folders:
-// lessons/06, drills. node webview/dev/shoot-lessons.mjs OUT [--tab cluster] [--themes dark,light] [--sizes
-// 510x660,940x440] [--wait MS] [NAME …]
+// lessons/06, drills.
+//   node webview/dev/shoot-lessons.mjs OUT [--tab cluster] [--themes dark,light] [--sizes 510x660,940x440]
+//     [--wait MS] [NAME …]
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';

@@ -1,6 +1,8 @@
 // Brings live clusters into the typical states of the Application picture, with real traffic, and shoots each in all
-// four themes. node webview/dev/shoot-states.mjs OUT [--boutique=FILE] [--themes=dark,light] [STATE …] FILE holds the
-// manifests of Google's Online Boutique. Without it, the states boutique, cluster, broken and focus are left out.
+// four themes.
+//   node webview/dev/shoot-states.mjs OUT [--boutique=FILE] [--themes=dark,light] [STATE …]
+// FILE holds the manifests of Google's Online Boutique. Without it, the states boutique, cluster, broken and focus are
+// left out.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { servePage } from './serve-page.mjs';

@@ -1,6 +1,7 @@
 // Takes screenshots of the development page in states, themes and sizes. --audit also finds texts that overlap.
 // --all checks all states and widths, also with a wide font and an open explanation. It saves faulty pictures; with
-// --keep, all. node webview/dev/shoot.mjs OUT [--audit | --all [--keep]] [state:theme:WIDTHxHEIGHT[:extra] …]
+// --keep, all.
+//   node webview/dev/shoot.mjs OUT [--audit | --all [--keep]] [state:theme:WIDTHxHEIGHT[:extra] …]
 import path from 'node:path';
 import { overlapsOnPage } from './audit.mjs';
 import { servePage } from './serve-page.mjs';
