@@ -4,6 +4,7 @@ import { live } from 'lit/directives/live.js';
 import type { Analogy, Role } from '../lab-cluster/index.ts';
 import { analogies, analogyLabels } from './lesson/protocol.ts';
 import { addStyles } from './theme/styles.ts';
+import styles from './role-text.css' with { type: 'text' };
 
 /** A role without a text for the analogy is explained in plain words. */
 export function roleText(role: Role, chosen: Analogy, pick: (analogy: Analogy) => void): TemplateResult {
@@ -15,9 +16,4 @@ export function roleText(role: Role, chosen: Analogy, pick: (analogy: Analogy) =
     </select><p class="telling">${role[chosen] ?? role.plain}</p>`;
 }
 
-addStyles(`
-select.analogy{max-width:100%;min-height:24px;padding:0 4px;font:inherit;border-radius:2px;color:var(--vscode-dropdown-foreground);
-  background:var(--vscode-dropdown-background);border:1px solid var(--vscode-dropdown-border)}
-select.analogy:focus-visible{outline:1px solid var(--vscode-focusBorder);outline-offset:-1px}
-.telling{margin-top:6px}
-`);
+addStyles(styles);

@@ -1,6 +1,6 @@
 // Gives esbuild's options for a bundle, with the plugins that the bundles share.
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { lazyBundles, lazyInBrowsers } from '../lib/lazy-bundles.mjs';
 import { dist, root } from '../lib/paths.mjs';
@@ -54,6 +54,19 @@ const lateRegexEngine = {
   },
 };
 
+/** esbuild leaves a style sheet as it is if the code imports it as text. */
+const compactStyles = {
+  name: 'compact-styles',
+  setup(build) {
+    build.onLoad({ filter: /\.css$/ }, async ({ path: file, with: { type } }) => {
+      if (type !== 'text') return undefined;
+      const options = { loader: 'css', minifyWhitespace: true, sourcefile: file };
+      const { code, warnings } = await build.esbuild.transform(readFileSync(file, 'utf8'), options);
+      return { contents: code, loader: 'text', warnings };
+    });
+  },
+};
+
 /** @returns {import('esbuild').BuildOptions & { metafile: true }} */
 export function esbuildOptions({ entry, file, options }, { isDev, commit }) {
   const usual =
@@ -77,6 +90,7 @@ export function esbuildOptions({ entry, file, options }, { isDev, commit }) {
     ...options,
     plugins: [
       ...(options.plugins ?? usual),
+      compactStyles,
       ...(LARGE_PROGRAMS.includes(file) ? [] : [narrowIndex(path.join(root, 'lab-cluster/index.ts'))]),
     ],
   };

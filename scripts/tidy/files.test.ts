@@ -74,7 +74,7 @@ describe('files', () => {
   test('names are kebab-case', () => {
     const odd = sources.filter(
       ({ file }) =>
-        !/^[a-z0-9]+(-[a-z0-9]+)*(\.(((slow|sweep|browser)\.)?test|spec|node|worker))?\.ts$/.test(
+        !/^[a-z0-9]+(-[a-z0-9]+)*(\.(((slow|sweep|browser)\.)?test|spec|d|node|worker))?\.ts$/.test(
           path.posix.basename(file),
         ) && !['vitest.config.ts', 'playwright.config.ts'].includes(file),
     );

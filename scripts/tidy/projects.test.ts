@@ -18,7 +18,7 @@ test('every code file belongs to exactly one of the projects in tsconfig.json', 
     for (const file of readProject(place).files.map((name) => path.posix.join(folder, name)))
       counts.set(file, (counts.get(file) ?? 0) + 1);
   }
-  const code = listFiles().filter((file) => /\.(ts|mjs)$/.test(file));
+  const code = listFiles().filter((file) => /(?<!\.d)\.(ts|mjs)$/.test(file));
   expect(
     code.filter((file) => counts.get(file) !== 1).map((file) => `${file}: ${counts.get(file) ?? 0} projects`),
   ).toEqual([]);

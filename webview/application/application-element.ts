@@ -24,6 +24,7 @@ import { neighbourOf, nextInside } from './part-keys.ts';
 import { PartLayer } from './part-layer.ts';
 import { emptyPicture, textView } from './picture-texts.ts';
 import { type PictureTools, toolsHeight } from './picture-tools.ts';
+import styles from './application-element.css' with { type: 'text' };
 
 /** From this height on, the room for the foot stays free, so that no card moves when the foot appears. */
 const footRoomFrom = 360;
@@ -226,11 +227,4 @@ export class ApplicationElement extends ViewElement {
   }
 }
 
-addStyles(`
-.paper{flex:1;min-height:0;display:flex;overflow:auto;scrollbar-width:thin;overscroll-behavior:contain;user-select:none}
-.paper>svg{flex:none;display:block;overflow:visible}
-.paper[aria-busy=true]>svg{opacity:.25;transition:opacity 0s .1s}
-@media(max-height:559px){.panel:has(.in-below) kl-picture-tools{display:none}}
-.paper g:focus{outline:none}
-.paper g:focus-visible{outline:2px solid var(--vscode-focusBorder);outline-offset:2px}
-`);
+addStyles(styles);

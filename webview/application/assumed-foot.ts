@@ -10,6 +10,7 @@ import { foldedNamespaces } from '../store/drawing-choices.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
+import styles from './assumed-foot.css' with { type: 'text' };
 
 /** The cards of open namespaces that carry the mark. A Service shares the mark of its workload. */
 export function assumedCards(state: ViewState): readonly Card[] {
@@ -34,6 +35,4 @@ export function assumedFoot(assumed: readonly Card[], layout: Layout, width: num
   return html`<p class="assumed-foot">${unsafeHTML(stateMarkSvg('assumed', 14))}<span class="ellipsis">${text}</span></p>`;
 }
 
-addStyles(`
-.assumed-foot{flex:none;display:flex;align-items:center;gap:5px;height:${FOOT_HEIGHT}px;margin:0;padding:0 14px;font-size:11px;color:var(--kl-job);white-space:nowrap}
-`);
+addStyles(styles, { '--foot-height': `${FOOT_HEIGHT}px` });

@@ -10,6 +10,7 @@ import type { Application } from '../store/view-data.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import { button } from '../theme/toolkit.ts';
+import styles from './detail-parts.css' with { type: 'text' };
 
 const most = 6;
 
@@ -112,19 +113,4 @@ function rest(amount: number, noun: string): Part {
   return amount > most ? html`<p class="muted note">and ${plural(amount - most, noun)}</p>` : nothing;
 }
 
-addStyles(`
-.code.excerpt{margin-bottom:8px}
-.excerpt div{padding:1px 8px}
-.excerpt i{position:static;display:inline-block;min-width:4.5ch;padding-right:1ch;color:var(--mute)}
-.excerpt .faulty{background:color-mix(in srgb,var(--bad) 10%,var(--bg));box-shadow:inset 2px 0 0 var(--bad)}
-.excerpt .faulty i{color:var(--fg)}
-.excerpt b{text-decoration:underline wavy var(--bad) 1px;text-underline-offset:2px;text-decoration-skip-ink:none}
-.excerpt+.toolkit-button{max-width:100%}
-.item{display:flex;gap:8px;width:calc(100% + 12px);margin:0 -6px;padding:5px 6px;border-radius:6px;font-size:var(--small);line-height:17px;overflow-wrap:anywhere;outline-offset:-1px}
-.item:hover{background:var(--hover)}
-.item[aria-current=true]{background:var(--tint2);box-shadow:inset 0 0 0 1px var(--bd)}
-.item>span>span{display:block}
-.item>span>.item-title{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;overflow:hidden}
-.item>.icon{margin-top:1px}
-.item .symbol{flex:none;display:grid;place-items:center;width:22px;height:22px;border-radius:6px;font:700 12px/1 var(--vscode-font-family);color:#10161c}
-`);
+addStyles(styles);

@@ -12,6 +12,7 @@ import '../elements/pod-tile.ts';
 import { ViewElement } from '../elements/view-element.ts';
 import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
+import styles from './legend-page.css' with { type: 'text' };
 
 type ClockKind = 'now' | 'replay' | 'copy';
 
@@ -93,31 +94,4 @@ function pairs(rows: readonly (readonly [unknown, unknown])[]): TemplateResult {
   return html`<dl>${rows.map(([term, text]) => html`<dt class="sample">${term}</dt><dd>${text}</dd>`)}</dl>`;
 }
 
-addStyles(`
-kl-legend{display:block;flex:1;min-height:0;height:100%}
-.legend-page{height:100%;overflow:auto;scrollbar-width:thin;container-type:inline-size;outline-offset:-2px}
-.legend-columns{display:grid;gap:22px 0;max-width:1100px;margin:0 auto;padding:14px 0}
-.legend-columns>div{display:grid;gap:22px;align-content:start;min-width:0;padding:0 18px}
-@container (min-width:960px){.legend-columns{grid-template-columns:1fr 1fr}.legend-columns>div+div{border-left:1px solid var(--line)}}
-.legend-page h2{margin:0 0 8px;font-size:14px;line-height:20px;font-weight:600;color:var(--kl-strong)}
-.legend-page h2 span{margin-left:6px;font-size:12px;font-weight:400;color:var(--kl-muted)}
-.legend-page table{width:100%;border-collapse:collapse}
-.legend-page :is(th,td){height:38px;padding:0 10px 0 0;text-align:left}
-.legend-page thead :is(th,td){height:20px;font-weight:400;color:var(--kl-muted);white-space:nowrap}
-.legend-page tbody tr{border-top:1px solid var(--line)}
-.legend-page td{position:relative}
-.legend-page :is(tbody th,b,code){font-weight:600;color:var(--kl-strong)}
-.legend-page tbody .green{color:var(--kl-okText)}
-.legend-page tbody .blue{color:var(--kl-startingText)}
-.legend-page tbody .amber{color:var(--kl-warnText)}
-.legend-page :is(tbody,dl) .red,.legend-page .red code{color:var(--kl-badText)}
-.legend-page .sample{display:flex;align-items:center;gap:8px;margin:0}
-.legend-page .no-colour{filter:grayscale(1)}
-.legend-page code{padding:0;background:none;font-family:var(--mono);font-size:12px;font-variant-ligatures:none}
-.legend-page dl{display:grid;grid-template-columns:minmax(0,170px) 1fr;align-items:center;gap:7px 6px;margin:0}
-.legend-page dd{margin:0}
-.legend-page ul{display:grid;grid-template-columns:repeat(auto-fill,minmax(136px,1fr));gap:10px 8px;margin:0;padding:0;list-style:none}
-.legend-page li{display:grid}
-.legend-page li svg{margin-bottom:4px}
-.legend-page li span{color:var(--kl-muted)}
-`);
+addStyles(styles);

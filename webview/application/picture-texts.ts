@@ -6,6 +6,7 @@ import { firstAdvice, firstOffer } from '../store/first-step.ts';
 import { isPast, type ViewData } from '../store/view-data.ts';
 import { addStyles } from '../theme/styles.ts';
 import { button } from '../theme/toolkit.ts';
+import styles from './picture-texts.css' with { type: 'text' };
 
 export function emptyPicture(
   view: ViewData,
@@ -41,9 +42,4 @@ export function textView(sections: readonly Description[]): TemplateResult {
   </div>`;
 }
 
-addStyles(`
-.no-application{margin:auto;max-width:380px;padding:16px 20px;border-radius:12px;background:var(--bg);text-align:center}
-.no-application b{font-size:14px;line-height:20px;font-weight:600}
-.no-application p{margin:6px 0 0;font-size:13px;line-height:19px;text-wrap:balance}
-.no-application .actions{margin-top:14px;justify-content:center}
-`);
+addStyles(styles);

@@ -12,6 +12,7 @@ import { plural } from '../store/format.ts';
 import { icon, type IconName } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import type { Hidden, NamespaceRow } from './hidden.ts';
+import styles from './picture-tools.css' with { type: 'text' };
 
 export const toolsHeight = 28;
 /** From this width on, the row has room for a second folded namespace. */
@@ -121,22 +122,4 @@ function tool(label: string, shape: IconName, act: () => void) {
   return html`<button class="tool" title=${label} aria-label=${label} @click=${act}>${icon(shape)}</button>`;
 }
 
-addStyles(`
-kl-picture-tools{display:block;flex:none}
-.picture-tools{display:flex;align-items:center;gap:4px;height:${toolsHeight}px;padding:2px 6px 0 8px;white-space:nowrap}
-.picture-tools .tool{display:flex;align-items:center;justify-content:center;gap:4px;height:24px;min-width:24px;max-width:100%;padding:0 4px;border-radius:4px;flex:none}
-.picture-tools :is(.tool,.chip):hover{background:var(--hover)}
-.picture-tools b{font-weight:600}
-.picture-tools .zoom{display:flex;flex:none}
-.picture-tools .namespaces{position:relative;min-width:44px;max-width:200px}
-.picture-tools .menu{left:0;top:26px;max-height:calc(100vh - 150px)}
-.picture-tools .chip{display:flex;align-items:center;gap:4px;height:24px;min-width:24px;padding:0 5px 0 8px;border-radius:6px;background:var(--tint);box-shadow:inset 0 0 0 1px var(--line);overflow:hidden}
-.picture-tools .folded{color:var(--mute)}
-.picture-tools .folded i{flex:none;width:7px;height:7px;margin-right:-1px;border-radius:2px;background:var(--quiet)}
-.picture-tools .focus{border-radius:12px}
-.picture-tools .problems{flex:none;padding:0 8px 0 5px;box-shadow:inset 0 0 0 1px var(--bad)}
-.picture-tools .filter{display:flex;align-items:center;gap:6px;flex:0 2 184px;min-width:72px;height:26px;padding:0 8px;border:1px solid var(--line);border-radius:6px;color:var(--mute)}
-.picture-tools .filter:focus-within{border-color:var(--vscode-focusBorder)}
-.picture-tools input{flex:1;min-width:0;width:100%;height:24px;padding:0;border:0;outline:0;background:none;font:inherit;color:var(--fg);text-overflow:ellipsis}
-.picture-tools input::placeholder{color:var(--mute)}
-`);
+addStyles(styles, { '--tools-height': `${toolsHeight}px` });

@@ -18,6 +18,7 @@ import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import { architectureOf } from '../../lab-cluster/explain/view-model/architecture/architecture-of.ts';
 import { runBeads } from './beads.ts';
+import styles from './architecture-element.css' with { type: 'text' };
 
 const EVERYWHERE = { x: -1e6, y: -1e6, width: 2e6, height: 2e6 };
 
@@ -168,21 +169,4 @@ export class ArchitectureElement extends ViewElement {
   }
 }
 
-addStyles(`
-kl-architecture{display:block}
-.architecture{position:relative;contain:strict}
-.architecture>svg{display:block;will-change:transform}
-.architecture g:focus:not(:focus-visible){outline:none}
-.architecture g:focus-visible{outline-width:2px}
-.architecture .kl-glow{pointer-events:none}
-.architecture [data-flowing] path[fill=none]{stroke:var(--kl-lit);stroke-width:2.4}
-body[data-vscode-theme-kind^=vscode-high-contrast] .architecture .kl-acting>*{stroke-width:3}
-body[data-vscode-theme-kind^=vscode-high-contrast] .architecture .kl-idle>*{stroke-width:.75}
-.architecture-beads{position:absolute;left:0;top:0;pointer-events:none}
-.architecture-beads i{position:absolute;left:-3.5px;top:-3.5px;width:7px;height:7px;border-radius:50%;opacity:0;background:var(--kl-strong);box-shadow:0 0 6px 1px var(--kl-litHalo)}
-.architecture-beads .heartbeat{left:-2.5px;top:-2.5px;width:5px;height:5px;background:var(--kl-lit);box-shadow:none}
-@keyframes kl-appear{from{opacity:0}}
-@media (prefers-reduced-motion:no-preference){
-body:not(.vscode-reduce-motion) .architecture :is(.kl-glow,.kl-gate){animation:kl-appear 150ms var(--delay,0s) backwards}
-.kl-gate1{--delay:120ms}.kl-gate2{--delay:240ms}.kl-gate3{--delay:360ms}}
-`);
+addStyles(styles);

@@ -3,10 +3,11 @@ import { html, type TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { podCellSvg, podTileSvg, type Tile } from '../../lab-cluster/pictures/legend/pod-tile.ts';
 import { podState } from '../../lab-cluster/pictures/legend/states.ts';
-import { pictureStyles } from '../../lab-cluster/pictures/paint/styles.ts';
+import { BEAD_PERIOD, pictureStyles } from '../../lab-cluster/pictures/paint/styles.ts';
 import type { LoopRow, PodRow } from '../../lab-cluster/index.ts';
 import { ownLook } from '../store/loops.ts';
 import { addStyles } from '../theme/styles.ts';
+import styles from './pod-tile.css' with { type: 'text' };
 
 function tileOf(pod: PodRow): Tile {
   return { look: ownLook(pod), state: podState(pod), isOld: pod.version === 'old' };
@@ -38,6 +39,4 @@ function drawn(tile: Tile, isAssumed: boolean): TemplateResult {
   return html`<span class=${classes} aria-hidden="true">${unsafeHTML(markup)}</span>`;
 }
 
-addStyles(`${pictureStyles}
-.pod-tile{flex:none;width:22px;height:22px;display:inline-grid;place-items:center;vertical-align:top;pointer-events:none}
-`);
+addStyles(pictureStyles + styles, { '--bead-offset': `-${BEAD_PERIOD}px` });

@@ -9,6 +9,7 @@ import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import { shortNamesIn } from './short-name.ts';
 import { ViewElement } from './view-element.ts';
+import styles from './request-list.css' with { type: 'text' };
 
 const maxRequests = 100;
 const typingMs = 120;
@@ -112,18 +113,4 @@ function summary(amount: number): string {
   return `${amount < maxRequests ? `${plural(amount, 'request')}, newest first` : `The newest ${amount} requests`}. ${hint}`;
 }
 
-addStyles(`
-kl-requests{display:block;height:100%}
-.requests{height:100%;max-width:960px;display:flex;flex-direction:column;font-size:var(--body);line-height:1.35}
-.requests-head{display:flex;gap:12px;align-items:center;padding:10px 8px 6px 12px}
-.requests input{flex:1;min-width:0;min-height:26px;padding:2px 6px;font:inherit;border-radius:2px;outline-offset:-1px;color:var(--vscode-input-foreground,var(--fg));background:var(--vscode-input-background,var(--bg));border:1px solid var(--vscode-input-border,var(--quiet))}
-.requests input::placeholder{color:var(--mute)}
-.requests p{margin:0;padding:0 12px 8px;font-size:var(--small)}
-.requests ol{list-style:none;margin:0;padding:0;overflow:auto;min-height:0;scrollbar-width:thin}
-.requests li{border-top:1px solid var(--line)}
-.requests li button{display:grid;grid-template-columns:minmax(0,1fr) auto;gap:1px 12px;width:100%;padding:5px 12px;outline-offset:-2px;overflow-wrap:anywhere}
-.requests li button:hover{background:var(--hover)}
-.requests b{font-weight:600}
-.requests li .muted{font-size:var(--small)}
-.request-result{display:flex;gap:4px;align-items:center;place-self:start end;white-space:nowrap}
-`);
+addStyles(styles);

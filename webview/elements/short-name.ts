@@ -4,6 +4,7 @@ import { html } from 'lit';
 import { nameOf } from '../store/format.ts';
 import { type ShortName, shortName } from '../../lab-cluster/pictures/legend/short-names.ts';
 import { addStyles } from '../theme/styles.ts';
+import styles from './short-name.css' with { type: 'text' };
 
 function nameParts({ start, leftOut, end }: ShortName): unknown {
   return leftOut === '' ? start + end : html`${start}<span class="left-out">${leftOut}</span>${end}`;
@@ -27,8 +28,4 @@ export function copyFocusedName(event: ClipboardEvent): void {
   event.preventDefault();
 }
 
-addStyles(`
-.left-out{font-size:0;line-height:0}
-.left-out::before{content:"…";content:"…"/"";font-size:12px}
-.short-name{user-select:all}
-`);
+addStyles(styles);

@@ -26,6 +26,7 @@ import { PARTS } from '../../lab-cluster/pictures/part-table.ts';
 import { architectureOf } from '../../lab-cluster/explain/view-model/architecture/architecture-of.ts';
 import { subjectText } from '../../lab-cluster/pictures/architecture/subjects/shown-subject.ts';
 import { plainText } from '../store/steps.ts';
+import styles from './text-view.css' with { type: 'text' };
 
 const maxPods = 40;
 
@@ -262,18 +263,4 @@ function controlPlane({ picture, lesson }: ViewState): readonly TemplateResult[]
   ];
 }
 
-addStyles(`
-kl-text{display:block;position:relative;overflow:clip}
-.text-view{position:absolute;inset:0;overflow:auto;padding:12px 20px 20px;font-size:var(--body);line-height:24px;scrollbar-width:thin}
-.text-view>*{max-width:720px}
-.text-view h2{font-size:inherit;margin:12px 0 4px}
-.text-view h2:first-child{margin-top:0}
-.text-view p,.text-view ol,.text-view ul{margin:0}
-.text-view ol,.text-view ul{padding-left:24px}
-.text-view li{overflow-wrap:anywhere}
-.text-view li[aria-current]{color:var(--acct)}
-.text-view li[aria-current]::marker{font-weight:600}
-.text-view .pod-tile{margin:1px 8px 1px 0}
-.text-view button{vertical-align:top}
-.text-view button:hover{text-decoration:underline}
-`);
+addStyles(styles);

@@ -11,6 +11,7 @@ import { processActions } from './about-component.ts';
 import { waitingPart } from './explained-columns.ts';
 import { nextPart, type Part, rolePart, section } from './inspector-parts.ts';
 import { logCells, roleMark } from './member-marks.ts';
+import styles from './about-etcd.css' with { type: 'text' };
 
 const pastNote =
   'These are the members at that instant, without those removed since. Cut links, pauses, alarms, sizes and logs are shown only in the live view.';
@@ -143,14 +144,4 @@ function linesPart({ name, logLines }: MemberDetails): Part {
     : section(`Log of ${name}, newest first`, html`<ul class="log-lines monospace">${lines}</ul>`);
 }
 
-addStyles(`
-.etcd-table td{white-space:nowrap;position:relative}
-.inspector .etcd-table .words{text-align:left;padding-left:10px}
-.etcd-table .role-mark{vertical-align:-1px}
-.etcd-table .command{width:100%;max-width:0}
-.etcd-table td:has(.link){padding-block:0}
-.etcd-table [aria-current=true]{color:var(--fg);font-weight:600}
-.key-list{max-height:220px;overflow:auto;scrollbar-width:thin}
-.log-lines{list-style:none;margin:0;padding:0}
-.log-lines li{padding:2px 0 2px 12px;text-indent:-12px;overflow-wrap:anywhere}
-`);
+addStyles(styles);

@@ -6,6 +6,7 @@ import { plural } from '../store/format.ts';
 import { placeOf } from '../store/places.ts';
 import type { Activity, UserActions } from '../store/user-actions.ts';
 import { addStyles } from '../theme/styles.ts';
+import styles from './activity-chart.css' with { type: 'text' };
 
 const refreshMs = 1000;
 
@@ -65,9 +66,4 @@ function bars(counts: readonly number[]): string {
     .join('');
 }
 
-addStyles(`
-kl-activity{display:block;margin-top:14px}
-kl-activity td:nth-child(2){width:36%}
-kl-activity td:last-child{white-space:nowrap}
-kl-activity svg{display:block;width:100%;height:14px;fill:var(--acct)}
-`);
+addStyles(styles);

@@ -5,6 +5,7 @@ import { plural } from '../store/format.ts';
 import type { UserActions } from '../store/user-actions.ts';
 import { addStyles } from '../theme/styles.ts';
 import { type Part, prose, section } from './inspector-parts.ts';
+import styles from './assumed-part.css' with { type: 'text' };
 
 const title = '≈ Assumed';
 const most = 5;
@@ -43,8 +44,4 @@ function rest(count: number): Part {
   return count > most ? html`<p class="muted note">and ${plural(count - most, 'more assumption')}</p>` : nothing;
 }
 
-addStyles(`
-.assumption{overflow-wrap:anywhere}
-.assumption+.assumption{margin-top:4px}
-.assumption .link{margin-right:8px}
-`);
+addStyles(styles);

@@ -11,6 +11,7 @@ import { iconButton } from '../theme/toolkit.ts';
 import { shortNamesIn } from '../elements/short-name.ts';
 import { factText, factTitles } from '../store/facts.ts';
 import { flowList } from './flow-list.ts';
+import styles from './inspector-parts.css' with { type: 'text' };
 
 export type Part = TemplateResult | symbol;
 
@@ -132,38 +133,4 @@ export function rolePart({ roleTexts }: Explanation, analogy: Analogy, pick: (an
   return roleTexts === undefined ? nothing : section('Role', roleText(roleTexts, analogy, pick));
 }
 
-addStyles(`
-.section+.section{margin-top:14px}
-.section>.heading{margin:0 0 4px;display:flex;align-items:center;gap:6px}
-.code{font:12px/16px var(--mono);white-space:pre;overflow:hidden;border-radius:4px;background:var(--tint);border:1px solid var(--bd);padding:6px 0}
-.code div{padding:0 8px 0 20px;position:relative;overflow:hidden;text-overflow:ellipsis}
-.code i{position:absolute;left:8px;font-style:normal}
-.code .added{background:var(--vscode-diffEditor-insertedLineBackground)}
-.code .removed{background:var(--vscode-diffEditor-removedLineBackground)}
-body[data-vscode-theme-kind^=vscode-high-contrast] :is(.code .added,.code .removed){font-weight:600;background:none;border-left:4px solid var(--ok);padding-left:16px}
-body[data-vscode-theme-kind^=vscode-high-contrast] .code .removed{border-left:4px dotted var(--bad)}
-body[data-vscode-theme-kind^=vscode-high-contrast] :is(.code .added,.code .removed) i{left:4px}
-.command-line{display:flex;align-items:flex-start;gap:4px;background:var(--tint);border:1px solid var(--bd);border-radius:4px;padding:0 0 0 8px;font:12px/16px var(--mono)}
-.command-line>span{flex:1;white-space:pre-line;padding:6px 0;overflow-wrap:anywhere}
-.steps{list-style:none;margin:0;padding:0}
-.steps li{display:grid;grid-template-columns:20px minmax(0,1fr);position:relative;padding-bottom:8px;overflow-wrap:anywhere}
-.steps li::before{content:"";position:absolute;left:6.5px;top:14px;bottom:-2px;width:1px;background:var(--quiet)}
-.steps li:last-child::before{display:none}
-.steps li::after{content:"";position:absolute;left:3px;top:4px;width:8px;height:8px;border-radius:50%;background:var(--bg);border:1.5px solid var(--work)}
-.steps li.on::after{background:var(--c,var(--acc));border-color:var(--c,var(--acc))}
-.steps li.root{--c:var(--bad)}
-.steps li.last{--c:var(--warn)}
-.steps li>*{grid-column:2}
-.steps .why{min-height:24px;margin:-4px 0;padding:4px 0;color:var(--acct)}
-.steps.cause .why{color:var(--fg)}
-.inspector .section.folded{margin-top:8px;border-top:1px solid var(--line)}
-.inspector .folded+.section.folded{margin-top:0}
-.folded>summary{display:flex;align-items:center;gap:4px;min-height:26px;list-style:none;cursor:pointer;outline-offset:-2px}
-.folded[open]{padding-bottom:8px}
-.folded[open]>summary .icon{rotate:90deg}
-.steps .why:hover{text-decoration:underline}
-.section .section+.note{margin-top:6px}
-.sentence+.note{margin-top:2px}
-.sentence{margin:0}
-.section .telling{margin-bottom:0}
-`);
+addStyles(styles);

@@ -5,6 +5,7 @@ import { compareNames } from '../../lab-cluster/explain/view-model/row-order.ts'
 import { nameOf, plural } from '../store/format.ts';
 import { addStyles } from '../theme/styles.ts';
 import { foldedPart, type Part } from './inspector-parts.ts';
+import styles from './inspector-tables.css' with { type: 'text' };
 
 /** How many nodes have room beside the names of plugins. */
 const maxNodes = { wide: 4, narrow: 3 };
@@ -173,18 +174,4 @@ function percentText(share: number): string {
   return `${Math.round(share * 100)}%`;
 }
 
-addStyles(`
-.inspector table{border-collapse:collapse;width:100%}
-.inspector th{font-weight:400;color:var(--mute);text-align:right;padding:2px 0 2px 6px;white-space:nowrap}
-.inspector :is(th,td):first-child{text-align:left;padding-left:0}
-.inspector td{text-wrap:pretty;padding:2px 0 2px 6px;text-align:right;font-variant-numeric:tabular-nums;border-top:1px solid var(--line)}
-.inspector :is(td,th).chosen{color:var(--acct);font-weight:600}
-.inspector td.none{border:0}
-.inspector th.lead{padding-top:8px}
-.inspector td .bar{height:2px;background:var(--pressed);margin-top:1px;position:relative}
-.inspector td .bar u{position:absolute;right:0;top:0;bottom:0;background:var(--work)}
-.inspector td.chosen .bar u{background:var(--acc)}
-.refused{color:var(--fg);border-bottom:1.5px solid var(--bad)}
-.inspector .note{margin:0 0 4px}
-.inspector table+.note{margin:4px 0 0}
-`);
+addStyles(styles);

@@ -2,6 +2,7 @@
 import { html, svg, type TemplateResult } from 'lit';
 import type { EtcdMemberRow } from '../../lab-cluster/index.ts';
 import { addStyles } from '../theme/styles.ts';
+import styles from './member-marks.css' with { type: 'text' };
 
 const cellPitch = 8;
 
@@ -21,11 +22,4 @@ export function logCells(log: readonly boolean[]): TemplateResult {
   return html`<svg class="cells" width=${log.length * cellPitch} height="8" aria-hidden="true">${cells}</svg>`;
 }
 
-addStyles(`
-.role-mark{margin-right:6px;fill:none;stroke:var(--mute);stroke-width:1.3;flex:none}
-.role-mark .leader{fill:var(--fg);stroke:var(--fg)}
-.role-mark .candidate{stroke-dasharray:2 2}
-.role-mark .down{stroke:var(--bad)}
-.cells .full{fill:var(--work);stroke:var(--work)}
-.cells .empty{fill:none;stroke:var(--quiet)}
-`);
+addStyles(styles);

@@ -4,6 +4,7 @@ import { type Picture, podsOn } from '../store/picture.ts';
 import { nameOf, percent, plural } from '../store/format.ts';
 import { addStyles } from '../theme/styles.ts';
 import { section } from './inspector-parts.ts';
+import styles from './node-facts.css' with { type: 'text' };
 
 const maxOwners = 8;
 /** The picture names so few pods itself. */
@@ -35,7 +36,4 @@ export function nodeFacts(picture: Picture, name: string): TemplateResult | type
     ${pods.length > fewPods ? section('Pods by owner', html`<table>${rows}</table>`) : nothing}`;
 }
 
-addStyles(`
-.inspector td.owned{width:45%}
-.owned u{display:block;height:6px;background:var(--work)}
-`);
+addStyles(styles);

@@ -15,6 +15,7 @@ import { ownAssumptions } from '../store/verdicts.ts';
 import { assumedList } from './assumed-part.ts';
 import { type Part, prose, section } from './inspector-parts.ts';
 import { shortNamesIn } from '../elements/short-name.ts';
+import styles from './overview-part.css' with { type: 'text' };
 
 const most = 8;
 
@@ -108,9 +109,4 @@ function refusalPart(view: ViewData, actions: UserActions) {
   );
 }
 
-addStyles(`
-.facts td:first-child{color:var(--mute);width:96px}
-.inspector .facts td:last-child{text-align:left}
-.needs td:first-child{white-space:nowrap;max-width:150px;overflow:hidden;text-overflow:ellipsis}
-p.refusal{display:flex;gap:6px;margin:0;overflow-wrap:anywhere}
-`);
+addStyles(styles);

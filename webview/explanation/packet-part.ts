@@ -10,6 +10,7 @@ import type { UserActions } from '../store/user-actions.ts';
 import { assumedPart } from './assumed-part.ts';
 import { chainPart } from './inspector-tables.ts';
 import type { FlowStep } from '../../lab-cluster/pictures/flow-types.ts';
+import styles from './packet-part.css' with { type: 'text' };
 
 /** The hops and rules are those of the first connection, so the steps of later ones leave them out. */
 export function packetColumns(
@@ -81,8 +82,4 @@ function addressesPart(walk: PacketWalk): TemplateResult | typeof nothing {
   return rows.length === 0 ? nothing : foldedPart('Where the addresses come from', html`<table>${rows}</table>`);
 }
 
-addStyles(`
-.packet-steps{--c:var(--kl-traffic)}
-.packet-steps .rule{color:var(--mute);overflow-wrap:anywhere}
-.inspector td.left{text-align:left}
-`);
+addStyles(styles);

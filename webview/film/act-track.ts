@@ -4,6 +4,7 @@ import { requestText } from '../../lab-cluster/pictures/film/film-words.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import type { FilmPlayer, TimedAct } from './film-player.ts';
+import styles from './act-track.css' with { type: 'text' };
 
 export type Follow = (act: number, request: number) => void;
 
@@ -34,24 +35,4 @@ export function actTrack(player: FilmPlayer, isRecording: boolean, follow: Follo
   return html`<div class="acts">${player.acts.map(button)}${isRecording ? html`<span class="act-coming ellipsis">Still checking…</span>` : nothing}</div>`;
 }
 
-addStyles(`
-.acts{display:flex;gap:4px;min-width:0}
-.act{flex:1 1 0;min-width:24px;height:44px;padding:0 9px;border-radius:8px;color:var(--kl-muted);--played:0}
-.act:hover{background:var(--hover)}
-.act.is-over{color:var(--fg)}
-.act.is-over:not([aria-current=step]) .act-rail{--played:1}
-.act:not(.is-over,[aria-current=step]) .act-rail{--played:0}
-.act[aria-current=step]{background:var(--tint2);box-shadow:inset 0 0 0 1px var(--ring);color:var(--kl-strong);font-weight:600}
-.act-name{display:flex;align-items:center;gap:5px}
-.time-bar .act-name .icon{stroke-width:2}
-.act-name .met{color:var(--kl-okText)}
-.act-rail{display:block;position:relative;height:3px;margin:9px 0 5px;border-radius:2px;background:linear-gradient(90deg,var(--acc) calc(100% * var(--played)),var(--quiet) 0)}
-.act[aria-current=step] .act-rail::after{content:"";position:absolute;left:calc(100% * var(--played));top:-6px;width:4px;height:15px;border-radius:2px;background:var(--kl-strong);pointer-events:none}
-.act-rail i{position:absolute;top:-5.5px;width:14px;height:14px;margin-left:-7px;color:var(--bad)}
-.act-rail .served{width:8px;margin-left:-4px;background:radial-gradient(circle,var(--ok) 3.5px,transparent 4px)}
-.act-rail i:hover{scale:1.5;z-index:1}
-.time-bar .act-rail .icon{stroke-width:2.4}
-.act-coming{flex:0 1 auto;align-self:center;padding:0 8px;color:var(--kl-muted)}
-@media (max-width:759px){.act{padding:0 5px}.act[aria-current=step]{flex-grow:3}.act:not([aria-current=step]) .act-title{display:none}}
-@media (max-width:479px){.act{height:34px}.act-rail{margin:5px 0 4px}}
-`);
+addStyles(styles);

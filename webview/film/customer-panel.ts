@@ -7,6 +7,7 @@ import { harmlessPage } from '../elements/harmless-page.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import type { FilmPlayer } from './film-player.ts';
+import styles from './customer-panel.css' with { type: 'text' };
 
 /** The requests of the current act that have ended on screen. */
 export function endedRequests({ current, countedSecond }: FilmPlayer): readonly FilmRequest[] {
@@ -61,30 +62,4 @@ export function lastAnswer(player: FilmPlayer, { pages }: Film): unknown {
       ${answer && html`<p class="browser-answer">${icon(answer.isServed ? 'check' : 'close', answer.isServed ? 'met' : 'bad')}<span>${words}</span></p>`}</div></div>`;
 }
 
-addStyles(`
-.customers h2{margin:0;font-size:13px;line-height:18px;font-weight:600;color:var(--kl-strong)}
-.customers p{margin:0}
-.customers .served b,.customers .met,.browser .met{color:var(--kl-okText)}
-.customers .is-bad,.customers .is-bad b{color:var(--kl-badText)}
-.counts b{font-weight:600;color:var(--kl-muted)}
-.kept{display:flex;align-items:center;gap:6px}
-.kept .icon,.browser-answer .icon{stroke-width:1.8}
-.customers.above{display:flex;flex:none;align-items:center;gap:14px;height:26px;padding:0 12px;border-bottom:1px solid var(--line);white-space:nowrap;overflow:hidden}
-.customers.above h2{position:absolute;clip-path:inset(50%)}
-.customers.above .counts{display:flex;gap:14px}
-.customers.above .counts b{font-size:15px}
-.customers.beside{display:flex;flex-direction:column;flex:none;gap:6px;width:var(--panel);padding:14px 14px 8px;border-left:1px solid var(--line);font-size:13px;line-height:18px}
-.customers.beside .counts{display:grid;grid-template-columns:1fr 1fr;padding-bottom:8px;border-bottom:1px solid var(--line)}
-.customers.beside .counts b{display:block;font-size:42px;line-height:48px;letter-spacing:-1.5px}
-.customers.beside .kept{padding:2px 0 8px;border-bottom:1px solid var(--line)}
-.customers.beside h2:not(:first-child){margin-top:6px}
-.browser{display:flex;flex-direction:column;flex:1;min-height:0;border:1px solid var(--line);border-radius:12px;overflow:hidden}
-.explanation .browser{height:340px;margin-block:6px}
-.browser .browser-bar{display:flex;align-items:center;gap:6px;flex:none;height:32px;margin:0;padding:0 10px;background:var(--tint);border-bottom:1px solid var(--line)}
-.browser-page{position:relative;flex:1;overflow:clip}
-.browser iframe{position:absolute;width:160%;height:160%;border:0;background:#fff;scale:.625;transform-origin:0 0}
-.browser.is-refused iframe{visibility:hidden}
-.browser .browser-answer{position:absolute;inset:auto 0 0;display:flex;gap:6px;margin:0;padding:9px 10px;background:var(--bg);box-shadow:0 0 0 1px var(--line);overflow-wrap:anywhere}
-.browser.is-refused .browser-answer{bottom:50%;translate:0 50%;box-shadow:none}
-.browser-answer b{display:block;color:var(--kl-strong)}
-`);
+addStyles(styles);

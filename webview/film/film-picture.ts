@@ -10,6 +10,7 @@ import { ViewElement } from '../elements/view-element.ts';
 import { paintedSvg } from '../inside/box-picture.ts';
 import { addStyles } from '../theme/styles.ts';
 import type { FilmPlayer } from './film-player.ts';
+import styles from './film-picture.css' with { type: 'text' };
 
 /** A tick or a cross stays in the picture for this long. */
 const MARK_SECONDS = 0.9;
@@ -102,16 +103,4 @@ function along(route: Path, share: number): Point {
   return pieceOf(route, 0, share * lengthOf(route)).at(-1) ?? route[0] ?? { x: 0, y: 0 };
 }
 
-addStyles(`
-kl-film{display:block;flex:1;min-width:0;min-height:0}
-.film-paper{position:relative;height:100%;overflow:auto;scrollbar-width:thin;outline-offset:-2px}
-.film-paper>svg.kl-picture{display:block;overflow:hidden}
-.film-dots{position:absolute;left:0;top:0}
-.film-dot{position:absolute;width:14px;height:14px;margin:-7px;border-radius:50%;background:var(--kl-traffic);will-change:transform;
- box-shadow:0 0 0 2px var(--bg),0 0 10px 3px color-mix(in srgb,var(--kl-trafficHalo) 50%,transparent)}
-.film-dot:is(.served,.turned-away){width:20px;height:20px;margin:-10px;background:var(--ok);box-shadow:0 0 0 2px var(--bg)}
-.film-dot.turned-away{background:var(--bad);box-shadow:0 0 0 2px var(--bg),0 0 0 6px color-mix(in srgb,var(--kl-badHalo) 24%,transparent)}
-.film-dot.served::after{content:"";position:absolute;left:7px;top:4px;width:4px;height:8px;border:solid var(--bg);border-width:0 2px 2px 0;rotate:40deg}
-.film-dot.turned-away::before,.film-dot.turned-away::after{content:"";position:absolute;left:9px;top:4.5px;width:2px;height:11px;background:var(--bg);rotate:45deg}
-.film-dot.turned-away::after{rotate:-45deg}
-`);
+addStyles(styles);

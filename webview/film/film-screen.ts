@@ -21,6 +21,7 @@ import { actTrack, type Follow } from './act-track.ts';
 import { customerPanel, endedRequests, lastAnswer } from './customer-panel.ts';
 import './film-picture.ts';
 import { FilmPlayer } from './film-player.ts';
+import styles from './film-screen.css' with { type: 'text' };
 
 const PANEL = { besideFrom: 760, wideFrom: 1240, wide: 290, narrow: 230, above: 26 };
 /** Below a lower and narrow picture, the card leaves the requirement and the cause of a failure to Explain. */
@@ -157,9 +158,4 @@ function timeText({ acts, index, second, showsStills }: FilmPlayer): string {
   return `${minutes((total(index) + second) * 1_000_000)} / ${minutes(total(acts.length) * 1_000_000)}`;
 }
 
-addStyles(`
-.film{display:flex;height:100%}
-.film.is-narrow{flex-direction:column-reverse}
-.film-details :is(h2,h3){margin:10px 0 2px;font-size:inherit;color:var(--kl-strong)}
-.film-details ul{margin:0;padding-left:16px}
-`);
+addStyles(styles);

@@ -12,6 +12,7 @@ import './history-track.ts';
 import type { Screen, Track, Transport } from './screen.ts';
 import { stepTrack } from './step-track.ts';
 import './time-track.ts';
+import styles from './bar.css' with { type: 'text' };
 
 /**
  * The room of the buttons before and after the track. The track keeps its width, so that it stays in place during a
@@ -90,22 +91,4 @@ function tool(label: string, key: string, shape: IconName, act: (() => void) | u
     ?disabled=${act === undefined} @click=${act}>${icon(shape)}</button>`;
 }
 
-addStyles(`
-kl-bar{display:block}
-.time-bar{display:flex;align-items:center;height:100%;padding:0 8px 0 6px;border-top:1px solid var(--line);white-space:nowrap}
-.time-bar.replay{background:var(--past0)}
-.time-bar.copy{background:color-mix(in srgb,var(--copy) 9%,var(--bg))}
-body[data-vscode-theme-kind^=vscode-high-contrast] .time-bar{background:none}
-.time-bar .icon{stroke-width:1.4}
-.time-bar .bar-button.play{padding:0}
-.track{flex:none;margin-left:6px}
-.bar-end{display:flex;flex:1;min-width:0;align-items:center;justify-content:flex-end;gap:2px}
-.bar-end [aria-label^=Skip]{color:var(--kl-link)}
-.bar-button.filled.to-now{width:76px;padding:0}
-.bar-button.to-now[aria-disabled=true]{opacity:.42;cursor:default}
-.time-bar.files{gap:8px;padding-left:12px}
-.file-links{display:flex;gap:16px;flex:1;min-width:0;overflow:auto hidden;padding:2px;scrollbar-width:thin}
-.file-links .link{flex:none}
-@media (max-width:639px){.while-typing{display:none}}
-@media (max-width:${narrowBelow - 1}px){.time-bar:not(.files){flex-wrap:wrap;align-content:center}.track{order:-1;display:grid;align-items:center;height:34px;margin:0 0 0 1px}}
-`);
+addStyles(styles);

@@ -6,6 +6,7 @@ import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import type { Clock } from './screen.ts';
 import { speedText } from './speeds.ts';
+import styles from './clock.css' with { type: 'text' };
 
 type Lab = LabState | null | undefined;
 
@@ -66,17 +67,4 @@ function tooltipOf(clock: Clock, lab: Lab): string {
   return `The cluster's clock is at ${minutes(lab.timeUs)}, and etcd at revision ${count(lab.revision)}.${version}`;
 }
 
-addStyles(`
-body{--copy:#3fc6c0;--pastText:color-mix(in srgb,var(--past) 60%,#fff)}
-body[data-vscode-theme-kind$=light]{--copy:#076f6d;--pastText:var(--past)}
-.clock-chip{--tone:var(--kl-okText);display:flex;align-items:center;gap:5px;flex:none;height:24px;padding:0 10px 0 8px;border-radius:12px;font-weight:600;color:var(--tone);
- background:color-mix(in srgb,var(--tone) 9%,var(--bg));box-shadow:inset 0 0 0 1px color-mix(in srgb,var(--tone) 45%,var(--bg))}
-.clock-chip.replay{--tone:var(--pastText)}
-.clock-chip.copy{--tone:var(--copy)}
-.clock-chip.files{--tone:var(--fg)}
-.clock-chip .icon{stroke-width:1.4}
-.dot{width:7px;height:7px;border-radius:50%;background:var(--ok);flex:none}
-.dot.paused{background:none;border-radius:0;border:solid currentColor;border-width:0 2px}
-.dot.paused.waits{border-color:var(--warn)}
-@media (max-width:379px){.clock-chip{gap:3px;padding:0 6px;font-size:11px}.clock-chip.now .number{display:none}}
-`);
+addStyles(styles);

@@ -6,6 +6,7 @@ import type { CardEvidence, Cell } from '../store/caption.ts';
 import { ADVICE } from '../store/facts.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
+import styles from './evidence.css' with { type: 'text' };
 
 export interface RankedRow extends Cell {
   /** 1 for the most important row. */
@@ -91,25 +92,4 @@ function breakable(code: string): unknown {
   return code.split(/(?<=.\/)/).map((part, index) => html`${index === 0 ? nothing : html`<wbr>`}${shortNamesIn(part)}`);
 }
 
-addStyles(`
-.evidence{display:flex;align-items:center;gap:10px;min-width:0;padding:3px 10px;border:1px solid var(--bd);border-radius:7px;font-size:11px;line-height:15px;
- background:color-mix(in srgb,var(--kl-run) 8%,transparent)}
-body[data-vscode-theme-kind^=vscode-high-contrast] .evidence{background:none}
-.evidence dl{flex:1;min-width:0;display:grid;grid-template-columns:fit-content(42%) minmax(0,1fr);gap:0 10px;margin:0}
-.evidence-row{display:contents}
-.evidence dt{display:flex;align-items:start;gap:4px;color:var(--kl-muted);overflow-wrap:anywhere}
-.evidence dd{margin:0;overflow-wrap:anywhere}
-.untitled dt{position:absolute}
-.untitled dd{grid-column:1/-1}
-.evidence-source{align-self:start;max-width:30%;color:var(--kl-muted);overflow-wrap:anywhere}
-.evidence .monospace{font-size:inherit;font-variant-ligatures:none}
-.evidence b{font-weight:600;color:var(--kl-strong)}
-.evidence .quiet{color:var(--kl-muted)}
-.evidence .due{color:var(--kl-warnText);font-weight:600}
-.evidence .passed{color:var(--kl-okText)}
-.evidence .failed{color:var(--bad)}
-.evidence dt .icon{height:15px;stroke-width:2.2}
-.evidence mark{padding:0 3px;border-radius:3px;font-weight:600;color:var(--kl-strong);background:color-mix(in srgb,var(--mark,var(--work)) 22%,var(--bg))}
-.evidence mark.wrong{--mark:var(--bad)}
-.evidence mark.right{--mark:var(--ok)}
-`);
+addStyles(styles);

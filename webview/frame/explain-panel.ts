@@ -11,6 +11,7 @@ import { addStyles } from '../theme/styles.ts';
 import { evidenceBlock, phrase, rowsOf } from './evidence.ts';
 import type { ExplainContent } from './screen.ts';
 import type { Story } from './story.ts';
+import styles from './explain-panel.css' with { type: 'text' };
 
 @customElement('kl-explain')
 export class ExplainPanel extends ViewElement {
@@ -44,33 +45,4 @@ export class ExplainPanel extends ViewElement {
   }
 }
 
-/** Explain does not repeat what the card shows. If the card has no room for evidence, the evidence comes first here. */
-const withoutRepeats = (card: string): string => `
-.panel:has(${card}:not([data-fit~=no-evidence])) .rest-of-card{order:0}
-.panel:has(${card}:not([data-fit~=no-evidence])) .rest-of-card :is([data-rank="1"],.evidence-source,.evidence:not(:has([data-rank="2"]))){display:none}
-.panel:has(${card}:not([data-fit~=no-evidence],[data-fit~=one-row])) .rest-of-card :is([data-rank="2"],.evidence:not(:has([data-rank="3"]))){display:none}`;
-
-addStyles(`
-kl-explain{display:block;overflow:clip}
-kl-explain.below{grid-area:below;padding:4px 10px}
-kl-explain.beside{grid-area:beside;padding:8px 10px 4px 0}
-.explain{display:flex;flex-direction:column;height:100%;border-radius:10px;
- background:color-mix(in srgb,var(--kl-raised) 60%,var(--bg));box-shadow:inset 0 0 0 1px var(--quiet),0 2px 8px #00000014}
-.explain-head{display:flex;align-items:center;gap:8px;flex:none;padding:3px 4px 0 12px}
-.beside .explain-head{padding-block:7px 3px}
-.explain-head h2{flex:1;min-width:0;margin:0;font-size:13px;font-weight:600;color:var(--kl-strong);overflow-wrap:anywhere}
-.explanation{display:flex;flex-direction:column;flex:1;min-height:0;margin:0 1px 1px;padding:2px 11px 10px;border-radius:0 0 9px 9px;font-size:var(--body);line-height:1.35;outline-offset:-2px;overflow:auto;scrollbar-width:thin}
-.rest-of-card{order:-1}
-.rest-of-card>*,.inspector .rest-of-card>.note{margin-block:8px}
-.rest-of-card .evidence{flex-wrap:wrap;padding-block:5px;font-size:12px;line-height:17px}
-${withoutRepeats('.card:not(.low)')}
-@media (min-width:800px){${withoutRepeats('.card.low')}}
-.panel:has(.card:not([data-fit~=no-note])) .rest-of-card .note{display:none}
-.text-button{display:flex;align-items:center;gap:4px;min-height:24px;padding:0 4px;color:var(--kl-link)}
-.text-button:hover{text-decoration:underline}
-.text-button.reading{width:100%;margin-top:4px;padding:4px 0 0;border-top:1px solid var(--line)}
-.inspector .note{margin:0;overflow-wrap:anywhere}
-.explanation :is(.monospace,.heading,.note,table,.code,.command-line){font-size:var(--small);line-height:1.35}
-.explanation{--acct:var(--kl-link);--mute:var(--kl-muted)}
-.links{display:flex;flex-wrap:wrap;gap:0 12px}
-`);
+addStyles(styles);

@@ -8,6 +8,7 @@ import './card.ts';
 import type { FrameLayout } from './frame-layout.ts';
 import { header } from './header.ts';
 import type { Screen } from './screen.ts';
+import styles from './frame.css' with { type: 'text' };
 
 export interface FrameContext {
   readonly view: ViewState;
@@ -30,12 +31,4 @@ export function frame(screen: Screen, { view, conductor, layout, width, room }: 
     <kl-bar .conductor=${conductor} .view=${view} .screen=${screen} .width=${width}></kl-bar>`;
 }
 
-addStyles(`
-.panel{height:100%;display:grid;position:relative;overflow:clip;margin:0}
-.panel>*{min-width:0;min-height:0}
-.in-header{grid-area:header}
-.in-picture{grid-area:picture;position:relative;overflow:hidden}
-.panel:has(.card[data-fit~=tall]) .in-picture{overflow-y:auto;scrollbar-width:thin}
-kl-card{grid-area:card}
-kl-bar{grid-area:bar}
-`);
+addStyles(styles);

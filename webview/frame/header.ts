@@ -13,6 +13,7 @@ import { clockChip } from './clock.ts';
 import './more-menu.ts';
 import { type Crumb, goUpTo, type Screen } from './screen.ts';
 import { tabList, tabTitles } from './tab-list.ts';
+import styles from './header.css' with { type: 'text' };
 
 export function header(screen: Screen, view: ViewState, conductor: Conductor): TemplateResult {
   const place = screen.trail.length === 0 ? tabs(view, conductor) : trailOf(screen.trail, tabTitles[view.tabs.tab]);
@@ -56,22 +57,4 @@ function currentCrumb({ label, choices = [] }: Crumb): TemplateResult {
     <b><span class="ellipsis">${start}</span>${end}</b>${choices.length > 1 ? menu : nothing}</span>`;
 }
 
-addStyles(`
-.header{display:flex;align-items:center;gap:4px;height:var(--header);padding:0 4px 0 3px;border-bottom:1px solid var(--line);white-space:nowrap}
-.header .tabs{margin-right:auto}
-.bar-button.filled.back{height:24px;margin:0 5px 0 3px;padding:0 9px 0 6px;color:var(--kl-strong)}
-.trail{flex:1;min-width:0;display:flex;align-items:center;gap:3px}
-.trail>.icon{color:var(--mute)}
-.crumb{flex:0 50 auto;min-width:34px;max-width:200px;height:24px;color:var(--mute)}
-.crumb:hover{color:var(--acct)}
-.crumb-here{display:flex;align-items:center;min-width:0}
-.crumb-here b{display:flex;min-width:0;font-weight:600;color:var(--kl-strong)}
-.drop-down{position:relative;display:flex;align-items:center;gap:1px;height:24px;padding:0 2px;border-radius:4px}
-.drop-down:hover{background:var(--hover)}
-.drop-down:has(:focus-visible){outline:var(--focus) solid var(--vscode-focusBorder)}
-.drop-down select{position:absolute;inset:0;width:100%;opacity:0;cursor:pointer;font:inherit;color:var(--vscode-dropdown-foreground);background:var(--vscode-dropdown-background)}
-@media (max-width:699px){.crumb:nth-last-of-type(n+3),.crumb:nth-last-of-type(n+3)+.icon{display:none}}
-@media (max-width:559px){.header:has(.clock-chip.replay) :is(.crumb:nth-last-of-type(n+2),.crumb:nth-last-of-type(n+2)+.icon){display:none}}
-@media (max-width:459px){.crumb,.crumb+.icon{display:none}}
-@media (max-width:379px){.header{gap:2px}.bar-button.filled.back{margin:0;padding:0}.back span{position:absolute;clip-path:inset(50%)}}
-`);
+addStyles(styles);

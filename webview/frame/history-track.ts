@@ -12,6 +12,7 @@ import { measuredFont } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import { type Axis, instantAt, layOutAxis, marksOf, type PlacedMark, xOf } from './axis.ts';
 import './track-styles.ts';
+import styles from './history-track.css' with { type: 'text' };
 
 /** A pointer that moves less has clicked. */
 const dragFromPx = 4;
@@ -135,4 +136,4 @@ export class HistoryTrack extends ViewElement {
   };
 }
 
-addStyles(`.action-list{justify-content:center;width:${listWidth}px}`);
+addStyles(styles, { '--action-list-width': `${listWidth}px` });

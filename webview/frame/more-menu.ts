@@ -14,6 +14,7 @@ import { addStyles } from '../theme/styles.ts';
 import { iconButton } from '../theme/toolkit.ts';
 import { commonItems } from './common-items.ts';
 import type { Screen } from './screen.ts';
+import styles from './more-menu.css' with { type: 'text' };
 
 @customElement('kl-more')
 export class MoreMenu extends ViewElement {
@@ -71,7 +72,4 @@ export class MoreMenu extends ViewElement {
   }
 }
 
-addStyles(`
-.more{position:relative;display:block}
-.more .menu{right:0;top:30px}
-`);
+addStyles(styles);

@@ -8,6 +8,7 @@ import { plainText } from '../store/steps.ts';
 import { measuredFont } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import type { Track } from './screen.ts';
+import styles from './step-track.css' with { type: 'text' };
 
 const stepWidth = 24;
 const aroundName = 8;
@@ -54,21 +55,4 @@ export function stepTrack(
   </ol>`;
 }
 
-addStyles(`
-.step-track{--tone:var(--kl-lit);display:flex;height:35px;margin:0;padding:0;font-size:11px;color:var(--kl-job);user-select:none}
-.step-track.packet{--tone:var(--kl-traffic)}
-.step-track li{position:relative;flex:1 1 0;display:flex;justify-content:center;min-width:max-content;line-height:24px}
-.step-track li+li:not(.further)::before{content:"";position:absolute;top:10px;right:50%;width:100%;height:2px;background:var(--tone)}
-.step-track .failed{--tone:var(--kl-badText)}
-.step-track .waits{--tone:var(--kl-warnText)}
-.step-track .ahead{--tone:var(--quiet)}
-.step{position:relative;z-index:1;height:24px;margin-top:-1px;border-radius:12px;outline-offset:-1px}
-.step i{display:grid;place-items:center;width:19px;height:19px;margin:0 2.5px;border:1.5px solid var(--tone);border-radius:10px;background:var(--bg);
- color:var(--kl-strong);font-style:normal;font-weight:600;line-height:1;letter-spacing:-.4px}
-.step i.folded{width:${19 + rangeWidth}px}
-.ahead .step i{color:var(--kl-muted);font-weight:400}
-.step:hover i{border-color:var(--kl-strong)}
-.step[aria-current] i{background:var(--tone);color:var(--kl-onRole);font-weight:700;box-shadow:0 0 0 1px var(--tone)}
-.step-name{position:absolute;left:50%;top:22px;translate:-50%;line-height:13px;pointer-events:none}
-[aria-current]+.step-name{color:var(--kl-strong);font-weight:600}
-`);
+addStyles(styles, { '--folded-step-width': `${19 + rangeWidth}px` });

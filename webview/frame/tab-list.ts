@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Tab } from '../protocol.ts';
 import { addStyles } from '../theme/styles.ts';
+import styles from './tab-list.css' with { type: 'text' };
 
 type Name = Tab | 'file';
 
@@ -33,11 +34,4 @@ export function tabList(
   return html`<div class="tabs" role="tablist" aria-label="Picture" @keydown=${move}>${names.map(tab)}</div>`;
 }
 
-addStyles(`
-.tabs{display:flex;align-self:stretch;margin-bottom:-1px;flex:none}
-.tabs button{position:relative;padding:0 9px;color:var(--mute);outline-offset:-3px}
-.tabs button:hover,.tabs [aria-selected=true]{color:var(--kl-strong,var(--fg))}
-.tabs [aria-selected=true]::after{content:"";position:absolute;left:9px;right:9px;bottom:0;height:2px;border-radius:1px;background:var(--vscode-focusBorder)}
-.tabs i{position:absolute;right:1px;top:7px;width:6px;height:6px;border-radius:3px;background:var(--bad)}
-@media (max-width:379px){.tabs button{padding:0 5px}.tabs i{right:-1px}}
-`);
+addStyles(styles);

@@ -12,6 +12,7 @@ import type { Conductor } from '../store/conductor.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { addStyles } from '../theme/styles.ts';
 import { paintedSvg } from './box-picture.ts';
+import styles from './box-lanes.css' with { type: 'text' };
 
 @customElement('kl-lanes')
 export class BoxLanes extends ViewElement {
@@ -83,14 +84,4 @@ export class BoxLanes extends ViewElement {
   };
 }
 
-addStyles(`
-kl-lanes{display:block;flex:none;margin-bottom:4px;overflow:auto;scrollbar-width:none}
-.box-lanes{position:relative;isolation:isolate;overflow:clip}
-.box-lanes>svg{display:block;position:relative;z-index:1;pointer-events:none}
-.box-lanes [data-part]{pointer-events:all}
-.box-lanes [data-part^="limit/"]{cursor:pointer}
-.box-lanes>button{z-index:2;border-radius:4px;outline-offset:-1px}
-.lane-link:hover{box-shadow:0 0 0 1px var(--kl-badRim)}
-.box-lanes .screen-reader{top:0}
-.lane-rail{position:absolute;z-index:2;top:0;bottom:0;cursor:ew-resize;touch-action:pan-y;user-select:none}
-`);
+addStyles(styles);

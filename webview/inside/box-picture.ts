@@ -9,6 +9,7 @@ import { reducedMotion, ViewElement } from '../elements/view-element.ts';
 import type { Boxes } from '../store/boxes.ts';
 import { addStyles } from '../theme/styles.ts';
 import type { PathPlace } from '../../lab-cluster/pictures/request/request-types.ts';
+import styles from './box-picture.css' with { type: 'text' };
 
 const growth = { duration: 240, easing: 'cubic-bezier(.2,.8,.2,1)' };
 
@@ -102,11 +103,4 @@ export function paintedSvg({ width, height, markup }: Painted): unknown {
   return unsafeHTML(`<svg class="kl-picture" aria-hidden="true" width="${width}" height="${height}">${markup}</svg>`);
 }
 
-addStyles(`
-kl-box{display:block;flex:1;min-height:0;height:100%;overflow:clip}
-.box-paper{position:relative;isolation:isolate;height:100%;overflow:auto;scrollbar-width:thin;transform-origin:0 0}
-.box-paper>svg.kl-picture{display:block;overflow:hidden}
-.box-part{position:absolute;border-radius:8px;cursor:pointer}
-.box-part:hover{box-shadow:0 0 0 1px var(--kl-litRim)}
-.box-part:focus-visible{outline-width:2px}
-`);
+addStyles(styles);

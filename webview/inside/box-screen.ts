@@ -26,6 +26,7 @@ import { instantsOf } from './lane-instants.ts';
 import { editScreen } from './what-if/edit-screen.ts';
 import { fieldForm, fieldFormHeight, fieldStory } from './what-if/field-form.ts';
 import { ResultScreens } from './what-if/result-screen.ts';
+import styles from './box-screen.css' with { type: 'text' };
 
 const leastPicture = 190;
 /** The lanes get this share of the height, if the picture keeps its least. */
@@ -174,4 +175,4 @@ function stepsOf({ view }: ScreenContext): Track | undefined {
   return flow && step && { kind: 'steps', flow, current: step.number };
 }
 
-addStyles('.box-screen{display:flex;flex-direction:column;height:100%}');
+addStyles(styles);

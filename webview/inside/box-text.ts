@@ -6,6 +6,7 @@ import type { Boxes } from '../store/boxes.ts';
 import { plainText } from '../store/steps.ts';
 import { addStyles } from '../theme/styles.ts';
 import type { FlowStep } from '../../lab-cluster/pictures/flow-types.ts';
+import styles from './box-text.css' with { type: 'text' };
 
 export function boxText({ title, point }: Box, picture: Painted, lanes: Painted, boxes: Boxes): TemplateResult {
   const content = html`<p>${plainText(point.sentence)} ${point.note}</p>${list('Parts', picture.lines)}${list('History', lanes.lines)}`;
@@ -32,4 +33,4 @@ function textPage(title: string, content: TemplateResult, picture: Painted, boxe
   </div></div>`;
 }
 
-addStyles('.box-text{position:relative;flex:1;min-height:0;height:100%}');
+addStyles(styles);

@@ -13,6 +13,7 @@ import { addStyles } from '../theme/styles.ts';
 import { isShortcut } from '../frame/keys.ts';
 import { partNamed } from './named-part.ts';
 import { openButtonSize as size, placeOpenButton } from './open-place.ts';
+import styles from './open-button.css' with { type: 'text' };
 
 /** The pointer may cross other parts on its way to the button. */
 const graceMs = 200;
@@ -108,8 +109,4 @@ function showsButton(name: string): boolean {
   return kind === 'workload' || kind === 'controller' || kind === 'scheduler' || /^(pods|nodes)\//.test(name);
 }
 
-addStyles(`
-kl-open{display:contents}
-.open-button:not([hidden]){position:fixed;z-index:3;display:flex;align-items:center;justify-content:center;gap:3px;min-width:${size.width}px;height:${size.height}px;border-radius:12px;white-space:nowrap;font-weight:600;background:var(--kl-lit);color:var(--kl-onRole);box-shadow:0 0 0 2px var(--bg),0 2px 8px #0005}
-.open-button .icon{stroke-width:1.6}
-`);
+addStyles(styles, { '--open-button-width': `${size.width}px`, '--open-button-height': `${size.height}px` });

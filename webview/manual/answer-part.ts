@@ -7,6 +7,7 @@ import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import type { Reading } from './contents.ts';
 import { pageHtml } from './page-html.ts';
+import styles from './answer-part.css' with { type: 'text' };
 
 export function answerPart(
   { manual, page, href }: Reading,
@@ -24,14 +25,4 @@ export function answerPart(
       ${lesson && html`<span>Lesson: <button @click=${() => start({ page: 'step', step })}>${lesson.title}</button></span>`}</p>`;
 }
 
-addStyles(`
-.example{display:flex;flex-wrap:wrap;align-items:center;gap:12px 20px;margin-top:24px;padding:16px 20px;border:1px solid var(--line);border-radius:12px;background:var(--tint)}
-.example>div{flex:1 1 260px}
-.prose .example p{margin:0}
-.example small{display:block;margin-top:4px;font-size:13px;line-height:18px;color:var(--mute)}
-.show-me{display:flex;align-items:center;gap:8px;height:42px;padding:0 20px 0 16px;border:1px solid var(--bd);border-radius:8px;font-weight:600;
-  background:var(--vscode-button-background);color:var(--vscode-button-foreground)}
-.show-me:hover{background:var(--vscode-button-hoverBackground,var(--vscode-button-background))}
-.read-on{display:flex;flex-wrap:wrap;gap:4px 28px;font-size:14px}
-.read-on button{color:var(--acct);text-decoration:underline;text-underline-offset:3px}
-`);
+addStyles(styles);

@@ -9,6 +9,7 @@ import type { ViewStore } from '../store/view-store.ts';
 import { addStyles } from '../theme/styles.ts';
 import { flowList } from '../explanation/flow-list.ts';
 import { ViewElement } from '../elements/view-element.ts';
+import styles from './data-flow-tooltip.css' with { type: 'text' };
 
 /** A mouse that only passes a component opens nothing. */
 const restMs = 700;
@@ -85,8 +86,4 @@ export class DataFlowTooltip extends ViewElement {
   }
 }
 
-addStyles(`
-kl-flow{display:contents}
-.flow-card{position:absolute;z-index:4;width:320px;max-width:calc(100vw - 8px);padding:8px 10px;border-radius:4px;font-size:var(--body);line-height:1.35;pointer-events:none;background:var(--vscode-editorHoverWidget-background,var(--bg));border:1px solid var(--outline);box-shadow:0 2px 8px var(--vscode-widget-shadow,transparent)}
-.flow-card b{display:block;font-weight:600;margin-bottom:4px}
-`);
+addStyles(styles);

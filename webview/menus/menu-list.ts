@@ -1,6 +1,7 @@
 // An open menu: its items, and the keys that move through them.
 import { html, type TemplateResult } from 'lit';
 import { addStyles } from '../theme/styles.ts';
+import styles from './menu-list.css' with { type: 'text' };
 
 export interface MenuItem {
   readonly label: string;
@@ -59,8 +60,4 @@ function move(event: KeyboardEvent, close: () => void): void {
   event.preventDefault();
 }
 
-addStyles(`
-.menu{position:absolute;z-index:5;min-width:240px;max-width:calc(100vw - 8px);max-height:calc(100vh - 42px);overflow:auto;padding:4px;border-radius:4px;font-size:var(--body);background:var(--vscode-menu-background,var(--bg));border:1px solid var(--outline);box-shadow:0 2px 8px var(--vscode-widget-shadow,transparent)}
-.menu button{display:flex;gap:16px;width:100%;min-height:24px;align-items:center;padding:0 8px;border-radius:2px;outline-offset:-1px}
-.menu button:hover{background:var(--hover)}
-`);
+addStyles(styles);

@@ -11,6 +11,7 @@ import { addStyles } from '../theme/styles.ts';
 import { type MenuItem, menuList, setOpenMenu } from './menu-list.ts';
 import { objectItems } from './object-items.ts';
 import { ViewElement } from '../elements/view-element.ts';
+import styles from './object-menu.css' with { type: 'text' };
 
 interface Opened {
   readonly name: string;
@@ -91,4 +92,4 @@ export class ObjectMenu extends ViewElement {
   }
 }
 
-addStyles(`kl-object-menu{display:contents}`);
+addStyles(styles);

@@ -32,6 +32,7 @@ import { startScreen, withPage } from './page-screens.ts';
 import type { ScreenContext } from './screen-parts.ts';
 import { architecture, previewScreen, tabScreen } from './tab-screen.ts';
 import { withWaysToFilm } from './with-film.ts';
+import styles from './cluster-view.css' with { type: 'text' };
 
 @customElement('kl-cluster-view')
 export class ClusterView extends ViewElement {
@@ -240,11 +241,4 @@ function errorMessage(text: string, close: () => void) {
   return html`<div class="error-message" role="alert">${icon('warning', 'bad')}<span>${text}</span>${button}</div>`;
 }
 
-addStyles(`
-kl-cluster-view{display:block;height:100%}
-.error-message{position:absolute;left:12px;right:12px;bottom:48px;z-index:6;margin:0 auto;max-width:560px;width:fit-content;display:flex;gap:8px;align-items:flex-start;padding:6px 4px 6px 10px;border-radius:4px;overflow-wrap:anywhere;background:var(--vscode-notifications-background,var(--bg));border:1px solid var(--outline)}
-.error-message>.icon{margin-top:2px}
-.error-message>span{padding:2px 0;min-width:0}
-.error-message .toolkit-icon{width:24px;height:24px}
-.error-message .toolkit-icon::part(control){padding:4px 0}
-`);
+addStyles(styles);

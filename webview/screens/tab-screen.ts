@@ -40,6 +40,7 @@ import {
   sequenceLevel,
   transportOf,
 } from './screen-parts.ts';
+import styles from './tab-screen.css' with { type: 'text' };
 
 /** In a picture this wide, the sequence diagram stands beside the architecture. */
 const besideFrom = 1200;
@@ -180,9 +181,4 @@ function mapItems({ view, conductor }: ScreenContext): readonly MenuItem[] {
   return shownTab(view) === 'cluster' ? [{ label: `${showsSystemPods ? 'Hide' : 'Show'} system pods`, act }] : [];
 }
 
-addStyles(`
-kl-text{display:block;height:100%}
-kl-application{display:flex;flex-direction:column;position:relative;height:100%;overflow:clip}
-.side-by-side{display:flex}
-.side-by-side kl-sequence{box-shadow:-1px 0 var(--line)}
-`);
+addStyles(styles);

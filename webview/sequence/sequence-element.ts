@@ -19,6 +19,7 @@ import { ViewElement } from '../elements/view-element.ts';
 import { memo } from '../store/memo.ts';
 import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
+import styles from './sequence-element.css' with { type: 'text' };
 
 const minWidth = 480;
 const scrollbarWidth = 11;
@@ -189,21 +190,4 @@ function drawn({ box, markup }: Part): unknown {
   return html`<svg class="kl-picture" width=${box.width} height=${box.height} aria-hidden="true">${unsafeSVG(markup)}</svg>`;
 }
 
-addStyles(`
-kl-sequence{display:block}
-.sequence{display:flex;flex-direction:column;overflow:auto hidden}
-.sequence svg{display:block;flex:none}
-.sequence-rows{position:relative;flex:1;min-height:0;overflow:hidden auto;scrollbar-width:thin}
-.sequence-rows:focus-visible{outline-offset:-2px}
-.sequence-rows[aria-activedescendant]:focus-visible{outline:none}
-.sequence .sequence-rows:focus-visible [aria-selected=true]::after{border:calc(var(--focus) + 1px) solid var(--vscode-focusBorder)}
-.sequence-rows [role=option]{position:absolute;left:0;cursor:pointer}
-.sequence-rows [role=option]::after{content:"";position:absolute;inset:0 5px;border-radius:6px;pointer-events:none}
-.sequence-rows [aria-selected=false]:hover::after{border:1px solid var(--kl-quiet)}
-[data-vscode-theme-kind^=vscode-high-contrast] .sequence-rows [aria-selected=true]::after{border:2px solid var(--kl-litActive)}
-.sequence-foot{position:relative;flex:none}
-.sequence-foot .link{position:absolute;right:12px;bottom:0;font-size:11px;font-weight:600;color:var(--kl-litText);outline-offset:-2px}
-.sequence-empty{align-items:center;justify-content:center;gap:6px;padding:24px;text-align:center;color:var(--kl-muted)}
-.sequence-empty b{font-size:14px;font-weight:600;color:var(--kl-strong)}
-.sequence-empty span{max-width:300px}
-`);
+addStyles(styles);

@@ -4,23 +4,11 @@ import '../lesson/styles.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import type { FromTour, TourPage } from './protocol.ts';
+import styles from './main.css' with { type: 'text' };
 
 declare function acquireVsCodeApi(): { postMessage(message: FromTour): void };
 
-addStyles(`
-.tour{padding:10px 10px 0}
-.tour header{padding:0 8px}
-.tour ol{list-style:none;margin:0;padding:0}
-.tour li{padding:0 10px;border:1px solid transparent;border-radius:8px}
-.tour li[aria-current]{margin:4px 0;padding-block:4px;border-color:var(--acc);background:var(--acc0);scroll-margin:8px}
-.tour p{margin-bottom:8px;line-height:1.45}
-.title{display:flex;align-items:center;gap:8px;width:100%;min-height:29px;color:var(--mute)}
-.title:hover,[aria-current] .title{color:var(--fg)}
-[aria-current] .title{font-weight:600}
-.number{display:grid;flex:none;place-items:center;width:20px;height:20px;border:1px solid;border-radius:50%;font-size:12px;line-height:1}
-.number.met .icon{width:14px;height:14px;stroke-width:2}
-.tour .footer{padding:4px 10px 8px}
-`);
+addStyles(styles);
 
 const editor = acquireVsCodeApi();
 

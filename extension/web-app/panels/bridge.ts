@@ -1,6 +1,7 @@
 // Gives the page in a frame what VS Code gives a webview: `acquireVsCodeApi`, the theme, and the keys and links that
 // the window handles.
 import type { Theme } from '../../../webview/theme/default-themes.ts';
+import styles from './bridge.css' with { type: 'text' };
 
 export type FromFrame =
   | { readonly type: 'message'; readonly message: unknown }
@@ -15,12 +16,12 @@ interface Start {
 
 /** `page`: the result of `pageHtml`. Its policy stays, so the bridge takes its nonce. */
 export function withBridge(page: string, start: Start): string {
-  const data = JSON.stringify(start).replaceAll('<', '\\u003c');
+  const data = JSON.stringify({ ...start, styles }).replaceAll('<', '\\u003c');
   return page.replace(/<script nonce="[^"]*">/, (tag) => `${tag}(${String(bridge)})(${data})</${'script'}>${tag}`);
 }
 
 /** Its text runs in the frame, so it must use nothing else of this file. */
-function bridge(start: Start): void {
+function bridge(start: Start & { readonly styles: string }): void {
   let { state } = start;
   const send = (message: FromFrame): void => parent.postMessage(message, '*');
   const paint = ({ kind, properties }: Theme): void => {
@@ -32,14 +33,8 @@ function bridge(start: Start): void {
     document.body.dataset['vscodeThemeKind'] = kind;
   };
   paint(start.theme);
-  // VS Code styles the links of every webview. A ligature would join the dashes of a flag.
-  // A tablet shows no scrollbar, so a shadow says that the text goes on.
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`a{color:var(--vscode-textLink-foreground)}code{font-variant-ligatures:none!important}
-    @supports(animation-timeline:scroll()){
-      html::after{content:'';position:fixed;inset:100% 0 auto;opacity:0;box-shadow:0 0 14px 7px light-dark(#0004,#000c);
-        animation:more-below linear;animation-timeline:scroll(root)}
-      @keyframes more-below{0%,90%{opacity:1}}}`);
+  sheet.replaceSync(start.styles);
   document.adoptedStyleSheets = [sheet];
   addEventListener('message', (event: MessageEvent<{ readonly pageTheme?: Theme }>) => {
     // A site that embeds the page can send messages to this frame, too.

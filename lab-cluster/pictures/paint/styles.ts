@@ -1,13 +1,9 @@
-// The CSS of the picture in the view. It has only classes, because the view's content security policy allows no style
-// attribute.
+// The colours of the picture in the view, as CSS. They are classes, because the view's content security policy allows
+// no style attribute.
 import { inksOf, type Theme, WORKLOAD_COLOURS } from './inks.ts';
 
 /** Each distance between beads divides it, so that one animation serves all lines. */
 export const BEAD_PERIOD = 96;
-/**
- * Each step paints the lines again. With one in every frame, traffic takes a third of a core without a graphics card.
- */
-const BEAD_STEPS = 32;
 
 /** For the view and for saved files. */
 export const TEXT_RULES = '.kl-strong{font-weight:600}.kl-bold{font-weight:700}.kl-mono{font-variant-ligatures:none}';
@@ -20,20 +16,7 @@ const KINDS = [
   ['body[data-vscode-theme-kind=vscode-high-contrast-light]', true, true],
 ] as const;
 
-export const pictureStyles = `${inkRules()}${TEXT_RULES}
-.kl-picture,.kl-tile{font:12px var(--vscode-font-family,sans-serif);overflow:visible}
-.kl-picture{user-select:none;text-rendering:geometricPrecision}
-.kl-tile{flex:none;display:block}
-.kl-mono{font-family:var(--vscode-editor-font-family,monospace)}
-.kl-picture :is([data-object],[data-problem],[data-fold],[data-component],[data-step],[data-action],[data-part]){cursor:pointer}
-.kl-dotted{background:radial-gradient(var(--kl-dots) 1px,transparent 1.2px) 2px 2px/20px 20px}
-.kl-squared{background:linear-gradient(var(--kl-squares) 1px,transparent 0) 0 0/20px 20px,linear-gradient(90deg,var(--kl-squares) 1px,transparent 0) 0 0/20px 20px}
-.kl-beads{display:none;pointer-events:none}
-@media (prefers-reduced-motion:no-preference){.kl-beads{display:inline;will-change:transform;animation:kl-flow 2.6s steps(${BEAD_STEPS}) infinite}}
-@keyframes kl-flow{to{stroke-dashoffset:-${BEAD_PERIOD}px}}
-.kl-still .kl-beads{animation-play-state:paused}
-@media (prefers-reduced-motion:reduce){.kl-packet{display:none}}
-`;
+export const pictureStyles = `${inkRules()}${TEXT_RULES}`;
 
 /** Each ink is a variable, and has a class for fills, one for strokes and one for the stops of gradients. */
 function inkRules(): string {

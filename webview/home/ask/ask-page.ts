@@ -15,6 +15,7 @@ import type { HomeContext } from '../frame/context.ts';
 import { type HomeIcon, icon } from '../frame/icons.ts';
 import type { Found } from '../protocol.ts';
 import { type Route, routeOfHit } from '../routes.ts';
+import styles from './ask-page.css' with { type: 'text' };
 
 const LOOKS: Readonly<Record<HitKind, readonly [HomeIcon, string]>> = {
   Answer: ['search', 'pink'],
@@ -99,18 +100,4 @@ function hitRow({ href, send }: HomeContext, hit: Hit): TemplateResult {
   </div>`;
 }
 
-addStyles(`
-.ask-page{max-width:1000px;margin:auto}
-.ask-page .field{width:100%;height:48px;margin:14px 0 10px;padding:0 16px;gap:12px;border-radius:12px;font-size:16px}
-.ask-page>p{margin-bottom:16px}
-.topics{display:grid;grid-template-columns:repeat(auto-fit,minmax(260px,1fr));gap:24px 32px}
-.topics h2{margin:8px 0 6px}
-.topics a{display:block;padding:7px 0;border-top:1px solid var(--line);font-size:13px;line-height:18px}
-.topics a:hover{color:var(--acct);text-decoration:underline}
-.entry.hit{position:relative;padding:12px 16px;overflow-wrap:anywhere}
-.hit:hover{background:var(--tint)}
-.to-hit{text-align:left}
-.to-hit>b{margin-right:6px}
-.to-hit::after{content:"";position:absolute;inset:0}
-.hit .button{position:relative}
-`);
+addStyles(styles);

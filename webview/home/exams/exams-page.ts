@@ -18,6 +18,7 @@ import { pathTile } from '../steps/path-cards.ts';
 import { ownPath } from '../steps/shown-paths.ts';
 import { stepCard } from '../steps/step-card.ts';
 import { pastExams } from './past-exams.ts';
+import styles from './exams-page.css' with { type: 'text' };
 
 /** Whose single tasks are listed. */
 let listed: { readonly exam: ExamName; readonly domain?: string } | undefined;
@@ -97,17 +98,4 @@ function domainTasks(context: HomeContext, exam: ExamName, { title, weight }: Do
   </div>`;
 }
 
-addStyles(`
-.exam-cards{display:grid;grid-template-columns:1fr 1fr;gap:16px;margin:20px 0 26px}
-.exam-cards .box{padding:20px 24px 24px;display:grid;gap:16px;align-content:start;background:var(--tint)}
-.exam-cards .row{gap:8px 14px;white-space:normal;flex-wrap:wrap}
-.exam-cards span:empty{display:none}
-.exam-cards h2{font-size:19px;line-height:26px;letter-spacing:-.3px}
-.exams-page .section-head{min-height:34px;align-items:center}
-.domain-tasks+.domain-tasks{border-top:1px solid var(--line)}
-.domain-tasks .entry{width:100%;padding:11px 16px}
-.domain-tasks .entry:hover{background:var(--tint)}
-.domain-tasks .step-grid{padding:4px 16px 16px;gap:10px}
-.domain-tasks .step-card{min-height:64px}
-@media(max-width:760px){.exam-cards{grid-template-columns:1fr;gap:8px}.exam-cards .box{padding:16px}.exam-cards .button{width:100%}}
-`);
+addStyles(styles);

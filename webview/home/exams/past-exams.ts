@@ -4,6 +4,7 @@ import { dayText, isSolved } from '../../../lab-cluster/features/paths/results.t
 import { addStyles } from '../../theme/styles.ts';
 import { type HomeContext, todayOf } from '../frame/context.ts';
 import { icon } from '../frame/icons.ts';
+import styles from './past-exams.css' with { type: 'text' };
 
 export function pastExams(context: HomeContext): readonly TemplateResult[] {
   return context.state.memory.attempts.toReversed().flatMap(({ id, exam, atMs, results }) => {
@@ -16,8 +17,4 @@ export function pastExams(context: HomeContext): readonly TemplateResult[] {
   });
 }
 
-addStyles(`
-.past-exam{height:34px;font-size:13px;border-top:1px solid var(--line);gap:10px}
-.past-exam b{min-width:42px}
-.past-exam:hover .grow{text-decoration:underline}
-`);
+addStyles(styles);

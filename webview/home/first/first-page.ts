@@ -11,6 +11,7 @@ import { pathCard } from '../steps/path-cards.ts';
 import { ownPath, shownPaths } from '../steps/shown-paths.ts';
 import { stepCard } from '../steps/step-card.ts';
 import { courseSize, kindTitle } from '../steps/words.ts';
+import styles from './first-page.css' with { type: 'text' };
 
 /** It gets a large card, like a project and the path of the main button. */
 const BUILD_PATH = 'build';
@@ -82,48 +83,4 @@ function place(link: string, shape: HomeIcon, title: string, sentence: string): 
   </a>`;
 }
 
-addStyles(`
-.hero{display:grid;grid-template-columns:repeat(2,minmax(0,1fr));gap:16px;align-items:center;margin:16px 0 36px}
-.hero h1{font-size:44px;line-height:50px;letter-spacing:-1.4px}
-.hero .lead{font-size:17px;line-height:26px;margin:16px 0 28px;max-width:430px;color:var(--mute)}
-.hero .start{gap:8px 16px;flex-wrap:wrap;white-space:normal}
-.first-page .choices{display:grid;grid-template-columns:repeat(auto-fit,minmax(22%,1fr));gap:16px}
-.first-page .has-many{grid-template-columns:repeat(3,1fr)}
-@media(min-width:1101px){
-  .are-large{margin-bottom:12px}
-  .are-large .path-card{grid-template:auto 1fr auto/auto minmax(0,1fr);gap:0 12px;padding:10px 14px}
-  .are-large .path-card h3{font-size:16px}
-  .are-large .path-card .tile{grid-row:1/4;width:40px;height:40px}
-  .are-large .path-card :is(p,small){grid-column:2;margin:0;line-height:18px}
-  .are-large .path-card p{font-size:13px}
-  .all-choices:has(.are-small)+.other-places{margin-top:12px}
-  .are-small .tile{grid-row:1/3}
-  .are-small .path-card small{grid-area:1/3;margin:0;align-self:center}
-  .are-small .path-card{grid-template:auto auto/auto minmax(0,1fr) auto;gap:0 14px;padding:8px 16px}
-  .are-small .path-card p{grid-area:2/2/3/4;font-size:13px;color:var(--mute)}
-  .are-small .wide-only{display:none}}
-.first-page>small{margin-top:12px}
-.other-places{display:grid;grid-template-columns:repeat(3,minmax(0,1fr));gap:16px;margin-top:16px}
-.other-places a{height:52px;padding:0 14px 0 18px;border-radius:10px;gap:8px}
-.other-places a:hover{background:var(--tint)}
-.other-places .icon:first-child{margin-right:7px}
-@media(max-height:740px){.hero{margin:8px 0 28px}}
-@media(max-height:700px){.hero{margin:0 0 18px}}
-@media(max-width:1100px){
-  .all-choices{display:grid;grid-template-columns:repeat(auto-fit,minmax(40%,1fr));gap:8px 16px}
-  .first-page .choices{display:contents}
-  .hero{grid-template-columns:minmax(0,3fr) minmax(0,4fr)}
-  .hero h1{font-size:34px;line-height:40px}}
-@media(max-width:760px){
-  .hero,.all-choices{grid-template-columns:minmax(0,1fr);gap:8px}
-  .hero{margin:0 0 18px;gap:0}
-  .hero>div{display:contents}
-  .hero h1{font-size:28px;line-height:33px;letter-spacing:-.8px}
-  .hero .lead{font-size:15px;line-height:22px;margin:8px 0 14px}
-  .hero .start{order:2;flex-direction:column;gap:6px;margin-top:14px;font-size:13px}
-  .hero .button{width:100%}
-  .other-places{grid-template-columns:repeat(3,auto);gap:8px;margin-top:8px}
-  .other-places :is(.grow,.icon:last-child){display:none}
-  .other-places a{height:44px;padding:0 6px;gap:0;justify-content:center}}
-@media(max-width:760px) and (max-height:500px){.hero .start{order:0;margin:0 0 14px}}
-`);
+addStyles(styles);

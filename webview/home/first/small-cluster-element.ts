@@ -14,6 +14,7 @@ import { icon } from '../frame/icons.ts';
 import { PictureElement } from '../frame/picture-element.ts';
 import type { FromHome, HomeState, SmallClusterFrame } from '../protocol.ts';
 import { captionOf } from './caption.ts';
+import styles from './small-cluster-element.css' with { type: 'text' };
 
 const FRAME_MS = 250;
 const BEAD_MS = 2200;
@@ -160,22 +161,4 @@ export class SmallClusterElement extends PictureElement {
   }
 }
 
-addStyles(`
-.small-cluster{position:relative;box-shadow:var(--sh)}
-.small-cluster .command-line{height:40px;padding:0 46px 0 16px;font-size:13px;gap:8px;border-bottom:1px solid var(--line)}
-.small-cluster .lamp{width:8px;height:8px;border-radius:50%;background:var(--ok);flex:none}
-.small-cluster .lamp.is-waiting{background:var(--warn)}
-.small-cluster .icon-button{position:absolute;z-index:1;right:10px;top:6px}
-.small-cluster .picture-area{height:296px;display:grid;place-content:center}
-.small-cluster :is(.kl-picture,.beads){position:absolute;inset:0;width:100%;height:100%;contain:strict}
-.small-cluster .beads i{position:absolute;left:0;top:0;width:7px;height:7px;border-radius:50%;background:currentColor;will-change:transform}
-.small-pod{position:absolute;display:grid;place-content:center;border-radius:27%;outline-offset:2px}
-.small-pod svg{scale:var(--scale);font-size:10px;pointer-events:none}
-.small-pod text{translate:0 -.6px}
-.small-pod :is(rect,path){stroke-width:.8}
-.small-pod[data-state=ready] rect{stroke-width:.5}
-.small-pod [fill*=glow]{opacity:.55}
-.small-pod:hover:not(:focus-visible,[aria-disabled=true]){outline:2px solid var(--hi)}
-.small-cluster .caption{min-height:46px;padding:12px 16px;border-top:1px solid var(--line)}
-@media(max-width:760px){.small-cluster .picture-area{height:174px}.small-cluster .caption{font-size:13px;padding:9px 12px;min-height:39px}}
-`);
+addStyles(styles);

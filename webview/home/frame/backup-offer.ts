@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { addStyles } from '../../theme/styles.ts';
 import type { HomeContext } from './context.ts';
+import styles from './backup-offer.css' with { type: 'text' };
 
 export function backupOffer({ state: { backupFolder }, send }: HomeContext): TemplateResult | typeof nothing {
   if (backupFolder === undefined) return nothing;
@@ -12,7 +13,4 @@ export function backupOffer({ state: { backupFolder }, send }: HomeContext): Tem
   </section>`;
 }
 
-addStyles(`
-.backup-offer{display:flex;flex-wrap:wrap;align-items:center;gap:10px;margin-bottom:16px;padding:10px 14px}
-.backup-offer p{flex:1 1 280px;overflow-wrap:anywhere}
-`);
+addStyles(styles);

@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { addStyles } from '../../theme/styles.ts';
 import type { Route } from '../routes.ts';
 import type { HomeContext } from './context.ts';
+import styles from './header.css' with { type: 'text' };
 
 const TABS = [
   ['home', 'Home'],
@@ -21,9 +22,4 @@ export function header({ href }: HomeContext, route: Route): TemplateResult {
   </nav>`;
 }
 
-addStyles(`
-.top-bar{padding:0 20px;border-bottom:1px solid var(--line);gap:0 min(22px,4vw);flex-wrap:wrap;font-size:13px;color:var(--mute)}
-.top-bar a{line-height:51px}
-.top-bar :is(a:hover,[aria-current]){color:var(--hi)}
-.top-bar [aria-current]{box-shadow:inset 0 -2px var(--vscode-focusBorder)}
-`);
+addStyles(styles);

@@ -13,6 +13,7 @@ import { ownPath, shownPaths } from '../steps/shown-paths.ts';
 import { pathProgress } from '../steps/words.ts';
 import { stageList } from './stage-list.ts';
 import { stageMap } from './stage-map.ts';
+import styles from './path-page.css' with { type: 'text' };
 
 type PathRoute = Extract<Route, { page: 'paths' }>;
 
@@ -72,10 +73,4 @@ function revealPlace(): void {
   document.querySelector('.step-card.is-next')?.scrollIntoView({ block: 'nearest' });
 }
 
-addStyles(`
-.path-head h1 span{font-weight:400}
-.path-columns{display:grid;grid-template-columns:minmax(0,1fr);gap:20px}
-.path-columns>.box{padding:16px 20px 0 24px}
-@media(min-width:1101px){.path-columns.has-stages{grid-template-columns:256px minmax(0,1fr)}}
-@media(max-width:760px){.path-columns{gap:12px}.path-columns>.box{padding:14px 12px 0}.path-head .switch{width:100%}}
-`);
+addStyles(styles);

@@ -8,6 +8,7 @@ import { addStyles } from '../../theme/styles.ts';
 import type { HomeContext } from '../frame/context.ts';
 import { icon } from '../frame/icons.ts';
 import { stageMark, type StageState, stageStates } from '../steps/stage-mark.ts';
+import styles from './stage-list.css' with { type: 'text' };
 
 /** `shown`: the number of the stage on the map. */
 export function stageList(
@@ -46,22 +47,4 @@ function mockExam({ state, send }: HomeContext, exam: ExamName): TemplateResult 
   </button>`;
 }
 
-addStyles(`
-.stage-list{position:relative;display:flex;flex-direction:column}
-.stage-list>*{position:relative;display:flex;align-items:start;gap:12px;min-height:54px;padding:8px 10px;border-radius:10px;font-size:13px;outline-offset:-2px}
-.stage-list>:hover{background:var(--tint)}
-.stage-list>[aria-current]{background:var(--tint2);box-shadow:inset 0 0 0 1px var(--bd)}
-.stage-list .name{white-space:normal}
-.stage-list>[aria-current] .name{font-weight:600;color:var(--hi)}
-.stage-list>:not(:last-child)::after{content:"";position:absolute;z-index:1;left:20px;top:34px;bottom:-4px;border-left:1.5px solid var(--quiet)}
-.stage-list .cells{display:flex;gap:3px;flex-wrap:wrap;margin-top:5px}
-.stage-list .cells>*{width:8px;height:8px;flex:none}
-.stage-list .cells .icon{scale:1.8;stroke-width:2;color:var(--bad)}
-.stage-list i{border-radius:2.5px;box-shadow:inset 0 0 0 1px var(--quiet)}
-.stage-list i.is-done{background:var(--c);box-shadow:inset 0 0 0 1px var(--k)}
-.stage-list i.is-next{box-shadow:inset 0 0 0 2px var(--k)}
-@media(max-width:1100px){
-  .stage-list{flex-direction:row;overflow:auto;scrollbar-width:thin}
-  .stage-list>*{flex:none;max-width:256px}
-  .stage-list>::after{display:none}}
-`);
+addStyles(styles);

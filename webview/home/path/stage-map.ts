@@ -7,6 +7,7 @@ import { addStyles } from '../../theme/styles.ts';
 import type { HomeContext } from '../frame/context.ts';
 import { stepCard, stepGrid } from '../steps/step-card.ts';
 import { KIND_TITLES } from '../steps/words.ts';
+import styles from './stage-map.css' with { type: 'text' };
 
 const PURPOSES: Readonly<Record<StepKind, string>> = { lesson: 'learn it', drill: 'find a fault', task: 'do it alone' };
 
@@ -68,21 +69,4 @@ function morePractice(
     </button>${isOpen ? stepGrid(context, more) : nothing}`;
 }
 
-addStyles(`
-.stage-map ol{margin:0;padding:0;list-style:none}
-.map-row{position:relative;display:grid;grid-template-columns:minmax(0,1.08fr) 24px minmax(0,.94fr) 24px minmax(0,1.1fr) 58px;align-items:center;padding-bottom:18px}
-.is-short .map-row{grid-template-columns:minmax(0,1fr) 24px 250px}
-.is-short:not(:has(.is-drill)) .map-row{grid-template-columns:minmax(0,1fr)}
-.map-row>.is-drill{grid-column:3}
-.map-row>.is-task{grid-column:5}
-.map-row .wire{--k:var(--quiet)}
-.map-row>.link{grid-column:6;min-height:24px;font-size:12px;text-align:right;white-space:nowrap}
-.map-row>.step-grid{grid-column:1/6;margin:14px 0 6px 52px;--card:220px}
-li.map-row:not(:last-child)::before{content:"";position:absolute;left:26px;top:30px;bottom:-30px;border-left:1.5px dashed var(--quiet)}
-li.map-row.is-passed:not(:last-child)::before{border-left:2px solid var(--k)}
-.column-titles{padding-bottom:14px;font-size:13px}
-.column-titles b{margin-right:3px}
-@media(max-width:760px){
-  .map-row{display:flex;flex-direction:column;align-items:stretch;gap:8px}
-  .map-row>:is(.is-drill,.is-task,.step-grid){margin:0 0 0 44px}}
-`);
+addStyles(styles);

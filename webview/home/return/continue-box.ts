@@ -7,6 +7,7 @@ import type { HomeContext } from '../frame/context.ts';
 import { icon } from '../frame/icons.ts';
 import { ownPath } from '../steps/shown-paths.ts';
 import { kindTitle } from '../steps/words.ts';
+import styles from './continue-box.css' with { type: 'text' };
 
 export function continueBox(context: HomeContext): TemplateResult {
   return html`<section class="box continue-box">${content(context)}</section>`;
@@ -72,24 +73,4 @@ function beside({ state }: HomeContext, { step, isBegun, task, tasks }: StepStat
   return html`<div class="dots task-titles no-phone"><small>In this lesson</small><ol>${titles.slice(first, first + 8)}</ol></div>`;
 }
 
-addStyles(`
-.continue-box{display:grid;grid-auto-flow:column;grid-auto-columns:minmax(0,1fr);margin:12px 0 30px}
-.continue-box .offer{padding:26px 28px;background:var(--tint)}
-.continue-box h1{font-size:30px;line-height:38px;margin:4px 0 2px;letter-spacing:-.7px}
-.continue-box .offer .row{gap:20px;margin-top:22px}
-.continue-box>.dots{border-left:1px solid var(--line)}
-.task-bars{display:flex;gap:4px;flex:0 1 200px}
-.task-bars i{flex:1;height:5px;border-radius:3px;background:var(--line)}
-[data-vscode-theme-kind*=contrast] .task-bars i:not(.is-done){background:none;outline:1px solid var(--quiet)}
-.task-bars .is-done{background:var(--k)}
-.task-bars .is-next{box-shadow:inset 0 0 0 1px var(--k);background:none}
-.task-titles{padding:26px 28px 20px;font-size:13px}
-.task-titles ol{display:grid;grid:repeat(4,auto)/auto-flow minmax(0,1fr);gap:10px 20px;margin:12px 0 0;padding:0}
-.task-titles li{gap:10px}
-@media(max-height:740px){.continue-box{margin:0 0 22px}}
-@media(max-width:760px){
-  .continue-box{grid-auto-flow:row;margin:0 0 24px}
-  .continue-box .offer{padding:20px}
-  .continue-box .offer .row{gap:14px}
-  .continue-box>.dots{border-left:0;border-top:1px solid var(--line)}}
-`);
+addStyles(styles);

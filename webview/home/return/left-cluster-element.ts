@@ -15,6 +15,7 @@ import { drawingMeasure } from '../../theme/measure.ts';
 import { addStyles } from '../../theme/styles.ts';
 import { PictureElement } from '../frame/picture-element.ts';
 import type { LeftCluster } from '../protocol.ts';
+import styles from './left-cluster-element.css' with { type: 'text' };
 
 interface Painted {
   readonly markup: string;
@@ -88,9 +89,4 @@ export class LeftClusterElement extends PictureElement {
   }
 }
 
-addStyles(`
-kl-left-cluster{min-height:200px}
-kl-left-cluster>small{position:absolute;left:16px;top:12px}
-kl-left-cluster .picture-area{position:absolute;inset:32px 16px 12px;display:grid;place-content:center}
-kl-left-cluster svg *{pointer-events:none}
-`);
+addStyles(styles);

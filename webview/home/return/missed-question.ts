@@ -9,6 +9,7 @@ import {
 import { addStyles } from '../../theme/styles.ts';
 import { type HomeContext, todayOf } from '../frame/context.ts';
 import { phrase, prose } from '../review/prose.ts';
+import styles from './missed-question.css' with { type: 'text' };
 
 type Answered = DueQuestion & { readonly choice: number };
 
@@ -66,11 +67,4 @@ function redraw(context: HomeContext, focused: string): void {
   document.querySelector<HTMLElement>(focused)?.focus();
 }
 
-addStyles(`
-.again,.again-reply{display:grid;grid-template-columns:minmax(0,1fr);gap:8px}
-.again{padding:16px}
-.again .prose>*{margin:0 0 6px}
-.again pre{white-space:pre-wrap}
-.again-choice{padding:7px 12px;border:1px solid var(--quiet);border-radius:6px;text-align:left}
-.again-choice:hover{background:var(--hover)}
-`);
+addStyles(styles);

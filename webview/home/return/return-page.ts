@@ -17,6 +17,7 @@ import { KIND_TITLES, pathProgress } from '../steps/words.ts';
 import { continueBox } from './continue-box.ts';
 import { missedQuestion } from './missed-question.ts';
 import { strengthBars } from './strength-bars.ts';
+import styles from './return-page.css' with { type: 'text' };
 
 const SHOWN_EXAMS = 3;
 
@@ -89,18 +90,4 @@ function mockExams(context: HomeContext, exam: ExamName | undefined): TemplateRe
   </section>`;
 }
 
-addStyles(`
-.return-page{display:grid;row-gap:28px;grid-template-rows:1fr auto}
-.return-page section+section{margin-top:28px}
-.return-page .strength+section{margin-top:36px}
-.return-page .section-head .link{margin-left:auto}
-@media(min-width:1101px){.return-page .second-column{grid-area:1/2/3}}
-.trail{display:grid;grid-template-columns:repeat(auto-fit,minmax(64px,1fr));row-gap:14px;margin-top:22px}
-.trail a{min-height:24px;position:relative;display:flex;flex-direction:column;align-items:center;gap:8px}
-.trail small{max-width:100%}
-.trail a:not(:last-child)::after{content:"";position:absolute;left:calc(50% + 15px);width:calc(100% - 30px);top:10px;border-top:1.5px dashed var(--quiet)}
-.trail a:is(.is-done,.is-tried)::after{border-top:1.5px solid var(--acc1)}
-.trail .is-current small{color:var(--hi);font-weight:600}
-.trail a:hover small{text-decoration:underline}
-@media(max-width:760px){.path-progress{order:1;width:100%}.trail{grid-template-columns:repeat(auto-fit,minmax(28px,1fr));margin-top:14px}}
-`);
+addStyles(styles);

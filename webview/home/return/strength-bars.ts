@@ -6,6 +6,7 @@ import { shortDomain, type Strength, strengthOf } from '../../../lab-cluster/fea
 import { addStyles } from '../../theme/styles.ts';
 import { openDomain } from '../exams/exams-page.ts';
 import type { HomeContext } from '../frame/context.ts';
+import styles from './strength-bars.css' with { type: 'text' };
 
 export function strengthBars(context: HomeContext, exam: ExamName): TemplateResult {
   const bar = ({ domain, weight, attempts, percent, isWeakest }: Strength): TemplateResult =>
@@ -22,16 +23,4 @@ export function strengthBars(context: HomeContext, exam: ExamName): TemplateResu
   </section>`;
 }
 
-addStyles(`
-.strength button{display:block;width:100%;margin-top:15px;font-size:13px;outline-offset:4px}
-.strength .name{white-space:normal}
-.strength button:hover .name{text-decoration:underline}
-.strength .track{position:relative;background:var(--line);margin-top:4px}
-.strength :is(.track,i){display:block;height:6px;border-radius:3px}
-.strength i{background:var(--acc1)}
-.strength .is-weakest i{background:var(--warn)}
-.strength .track::after,.strength .pass-mark::before{content:"";display:inline-block;width:2px;height:12px;background:var(--fg);border-radius:1px}
-.strength .track::after{position:absolute;left:${PASS_PERCENT}%;top:-3px}
-.strength .pass-mark::before{margin:0 6px -2px 0}
-[data-vscode-theme-kind*=contrast] .strength .track{background:none;outline:1px solid var(--quiet)}
-`);
+addStyles(styles, { '--pass-mark': `${PASS_PERCENT}%` });

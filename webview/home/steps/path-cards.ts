@@ -6,6 +6,7 @@ import { addStyles } from '../../theme/styles.ts';
 import type { HomeContext } from '../frame/context.ts';
 import { type HomeIcon, icon } from '../frame/icons.ts';
 import { pathProgress, roughTime } from './words.ts';
+import styles from './path-cards.css' with { type: 'text' };
 
 const LOOKS = new Map<string, readonly [colour: string, HomeIcon]>([
   ['works', ['sky', 'cube']],
@@ -37,16 +38,4 @@ export function pathEntry({ state, href }: HomeContext, path: Path): TemplateRes
   </a>`;
 }
 
-addStyles(`
-.path-card{padding:16px;display:grid;grid-template:auto 1fr auto/30px minmax(0,1fr);gap:8px 10px;align-items:center}
-.path-card :is(p,small){grid-column:1/3;align-self:start}
-.path-card small{margin-top:-4px}
-.path-card h3{font-size:15px}
-.path-card:not(:hover){background:var(--paper);box-shadow:inset 0 0 0 1px var(--line),var(--sh)}
-@media(max-width:1100px){
-  .path-card{padding:7px 12px;grid-template-columns:30px minmax(0,1fr) auto;gap:0 12px}
-  .path-card .tile{grid-row:1/3}
-  .path-card h3{font-size:14px}
-  .path-card p{grid-area:2/2;font-size:12px;line-height:16px;color:var(--mute)}
-  .path-card small{grid-area:1/3/3;margin:0;align-self:center}}
-`);
+addStyles(styles);

@@ -5,6 +5,7 @@ import type { Path } from '../../../lab-cluster/features/paths/course-types.ts';
 import type { PathState, StepState } from '../../../lab-cluster/features/paths/path-state.ts';
 import { addStyles } from '../../theme/styles.ts';
 import { icon } from '../frame/icons.ts';
+import styles from './stage-mark.css' with { type: 'text' };
 
 export interface StageState {
   readonly title: string;
@@ -30,10 +31,4 @@ export function stageMark({ status, number }: StageState): TemplateResult {
   return html`<span class="stage-mark is-${status}" aria-hidden="true">${status === 'done' ? icon('check') : number}</span>`;
 }
 
-addStyles(`
-.stage-mark{flex:none;width:22px;height:22px;border-radius:11px;display:grid;place-items:center;font-size:12px;font-weight:600;color:var(--mute);
-  box-shadow:inset 0 0 0 1.5px var(--quiet)}
-.stage-mark .icon{width:13px;height:13px;stroke-width:2}
-.stage-mark.is-current{background:var(--acct);color:var(--bg);box-shadow:none}
-.stage-mark:is(.is-done,.is-tried){color:var(--acct);background:var(--acc0);box-shadow:inset 0 0 0 1px var(--bd)}
-`);
+addStyles(styles);

@@ -9,6 +9,7 @@ import type { HomeContext } from '../frame/context.ts';
 import { icon } from '../frame/icons.ts';
 import type { Route } from '../routes.ts';
 import { kindTitle } from './words.ts';
+import styles from './step-card.css' with { type: 'text' };
 
 interface CardOptions {
   readonly isNext?: boolean;
@@ -52,19 +53,4 @@ export function reviewOf({ attempt, task }: DatedResult): Route {
   return { page: 'review', attempt: attempt.id, task: attempt.exam && String(task + 1) };
 }
 
-addStyles(`
-.step-card{display:flex;align-items:center;gap:10px;min-height:72px;padding:6px 12px;font-size:13px;line-height:17px}
-.step-card b{font-weight:400}
-.step-card.is-lesson b{font-weight:600;font-size:14px}
-.step-card:hover b{text-decoration:underline}
-.step-card.is-drill{border-radius:36px;padding-left:16px}
-body:not([data-vscode-theme-kind*=contrast]) .step-card.is-done{--rim:24%;--face:4%;--glow:0%;--sh:0 0 #0000;--hi:var(--fg)}
-.step-card:is(.is-open,.is-missed){background:var(--bg);box-shadow:inset 0 0 0 1px var(--quiet)}
-.step-card.is-next{scroll-margin:24px;background:var(--bg);box-shadow:inset 0 0 0 2px var(--acct),0 0 0 5px var(--acc0);outline-offset:3px}
-.step-card .button{height:30px;padding:0 10px}
-.step-card p{color:var(--mute);margin:2px 0}
-.step-card small{display:flex;flex-wrap:wrap;align-items:center;gap:0 3px}
-.step-card small .icon{width:13px;height:13px}
-.step-grid{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(var(--card,250px),100%),1fr));gap:14px}
-@media(max-width:760px){.step-card{min-height:60px}.step-grid{gap:8px}}
-`);
+addStyles(styles);

@@ -27,6 +27,7 @@ import {
 import '../box-picture.ts';
 import { requestText } from '../box-text.ts';
 import { requestStory } from './request-story.ts';
+import styles from './request-screen.css' with { type: 'text' };
 
 export class RequestScreens {
   readonly #paint = memo(
@@ -106,10 +107,4 @@ function stationList({ steps }: Flow) {
   return html`<section class="section"><ol class="stations">${items}</ol></section>`;
 }
 
-addStyles(`
-.stations{display:grid;gap:7px;margin:0;padding:0;list-style:none}
-.stations li{display:flex;gap:8px;overflow-wrap:anywhere}
-.stations b{font-weight:600;color:var(--kl-strong)}
-.stations i{flex:none;width:19px;height:19px;border:1.5px solid var(--kl-traffic);border-radius:10px;font-size:11px;font-style:normal;font-weight:600;line-height:16px;text-align:center}
-.stations .failed i{border-color:var(--kl-badText);background:var(--kl-badText);color:var(--kl-onRole)}
-`);
+addStyles(styles);

@@ -5,6 +5,7 @@ import { addStyles } from '../../theme/styles.ts';
 import { button, footer, heading, inline, type Send, text } from '../parts.ts';
 import { type ActResult, counted, type EndPage } from '../protocol.ts';
 import { figuresFold } from './figures-table.ts';
+import styles from './end-page.css' with { type: 'text' };
 
 /** A longer first paragraph of the explanation is no headline. */
 const MAX_HEADLINE = 60;
@@ -51,17 +52,4 @@ function tally({ served, turnedAway }: ActResult): string {
   return served > 1 ? `all ${served} served` : `${served} served`;
 }
 
-addStyles(`
-.all-passed{display:flex;align-items:center;gap:6px;margin:0;color:color-mix(in srgb,var(--ok) 70%,var(--fg))}
-.end .met{color:var(--ok);stroke-width:2}
-.end h1{margin:0 0 6px;font-size:2.3em;line-height:1.15;letter-spacing:-.03em}
-.end .pride{margin-bottom:4px;font-size:1.12em}
-.day{margin:0 0 10px;padding:0;list-style:none}
-.day li{display:flex;align-items:center;gap:8px;min-height:31px;border-top:1px solid var(--line)}
-.day-name{flex:1}
-.day .muted{font-size:.92em;text-align:right}
-.honest{margin-bottom:12px;padding:10px 14px 2px;border:1px solid var(--line);border-radius:12px;background:var(--tint)}
-.honest :is(h2,h3){margin:0 0 3px;font-size:1.08em}
-.end-buttons{display:flex;flex-wrap:wrap;gap:0 8px}
-.end-buttons button{flex:auto;width:auto}
-`);
+addStyles(styles);

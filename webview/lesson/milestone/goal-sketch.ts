@@ -5,6 +5,7 @@ import { type GoalGroup, goalGroups, type GoalTier } from '../../../lab-cluster/
 import { WORKLOAD_COLOURS } from '../../../lab-cluster/pictures/paint/inks.ts';
 import { addStyles } from '../../theme/styles.ts';
 import { counted } from '../protocol.ts';
+import styles from './goal-sketch.css' with { type: 'text' };
 
 /**
  * `across`: the tiers stand side by side, each below its Service. `down`: each tier has a row, with its Service at the
@@ -76,49 +77,4 @@ function description({ namespace, isOpen, routes, tiers }: GoalGroup): string {
   return [`Namespace ${namespace}.`, ...(isOpen ? [`Customers come in${way}.`] : []), ...sentences].join(' ');
 }
 
-addStyles(`
-.sketch{--rule:color-mix(in srgb,var(--fg) 55%,var(--bg));--wire:var(--rule);font-size:12px;line-height:16px;color:var(--fg);overflow-wrap:normal}
-.sketch b{font-weight:600}
-.sketch small{display:block;font-size:12px;line-height:16px;color:var(--mute)}
-.sketch .sketch-namespace{margin:6px 0 4px}
-.sketch-entrance{position:relative;display:flex;align-items:center;padding-bottom:14px}
-.sketch-entrance::after{content:"";position:absolute;left:36px;bottom:0;height:14px;border-left:1px solid var(--rule)}
-.sketch-pill,.sketch-stop,.sketch-workload{border:1px solid var(--rule);background:var(--bg);text-align:center}
-.sketch-pill{display:block;padding:3px 8px;border-radius:24px}
-.sketch-stop{padding:3px 8px;border-radius:7px}
-.sketch-arrow{position:relative;display:block;flex:1;min-width:12px;max-width:40px;border-top:1px solid var(--wire)}
-.sketch-arrow::after,.calls-next+.sketch-tier .sketch-services::before{content:"";position:absolute;right:-1px;top:-4.5px;width:7px;height:8px;background:var(--wire);clip-path:polygon(0 0,100% 50%,0 100%)}
-.sketch-services{position:relative}
-.sketch-tier{position:relative;--wire:var(--look)}
-.sketch-workload{position:relative;border-radius:9px;border-color:var(--wire);background:color-mix(in srgb,var(--look) 8%,var(--bg))}
-.sketch-tiles{display:flex;align-items:center;gap:3px}
-.sketch-tile{display:grid;place-items:center;width:20px;height:20px;border-radius:6px;font-weight:700;color:#10161c;background:linear-gradient(#ffffff59,#fff0 80%),var(--look)}
-.sketch-details>*{display:block}
-.sketch-rule{color:var(--mute)}
-${LOOKS.join('')}
-.is-across small{display:none}
-.is-across .sketch-tiers{display:grid;grid-auto-flow:column;grid-auto-columns:minmax(min-content,130px);gap:18px;overflow-x:clip}
-.is-across .sketch-tier>.sketch-arrow{width:12px;margin:5px auto 5.5px;rotate:90deg}
-.is-across .sketch-workload{display:flex;flex-wrap:wrap;align-items:center;justify-content:space-between;gap:0 4px;padding:4px 5px}
-.is-across .sketch-details{margin-top:3px;text-align:center}
-.is-across .calls-next::before,.is-across .calls-next::after{content:"";position:absolute;border:solid var(--wire)}
-.is-across .calls-next::before{left:100%;top:26px;width:7px;height:26px;border-width:0 1px 1px 0;border-radius:0 0 5px}
-.is-across .calls-next::after{left:calc(100% + 6px);top:11px;width:8px;height:16px;border-width:1px 0 0 1px;border-radius:5px 0 0}
-.is-across .calls-next+.sketch-tier .sketch-services::before{right:100%;top:8px}
-.is-down{font-size:13px}
-.is-down .sketch-entrance{padding-bottom:30px}
-.is-down .sketch-entrance::after{left:42px;right:48px;bottom:0;height:16px;border-top:1px solid var(--rule);border-radius:8px 0 0}
-.is-down .sketch-entrance::before{content:"";position:absolute;right:40px;bottom:15px;width:9px;height:15px;border:solid var(--rule);border-width:0 1px 1px 0;border-radius:0 0 8px}
-.is-down .sketch-entrance>:not(i){padding-block:7px}
-.is-down .sketch-entrance>i{max-width:none}
-.is-down .sketch-tiers{display:grid;gap:30px}
-.is-down .sketch-tier{display:grid;grid-template-columns:92px 18px 100px minmax(0,1fr);align-items:center;height:68px}
-.is-down .sketch-services .sketch-pill{padding:5px 0}
-.is-down .sketch-services::after{content:"";position:absolute;left:42px;bottom:100%;height:13px;border-left:1px solid var(--rule)}
-.is-down .sketch-workload{padding:5px 10px 7px;text-align:left}
-.is-down .sketch-details{padding-left:10px;font-size:12px}
-.is-down .calls-next::before,.is-down .calls-next::after{content:"";position:absolute;border:solid var(--rule)}
-.is-down .calls-next::before{left:90px;top:100%;width:64px;height:15px;border-width:0 1px 1px 0;border-radius:0 0 8px}
-.is-down .calls-next::after{left:42px;top:calc(100% + 14px);width:48px;height:17px;border-width:1px 0 0 1px;border-radius:8px 0 0}
-.is-down .calls-next+.sketch-tier .sketch-services::before{right:auto;left:39px;top:-7px;rotate:90deg;background:var(--rule)}
-`);
+addStyles(LOOKS.join('') + styles);

@@ -9,6 +9,7 @@ import { figuresFold } from './figures-table.ts';
 import { takeAlongButton } from './files-part.ts';
 import { goalSketch } from './goal-sketch.ts';
 import { hintFolds, solutionFold } from './help-part.ts';
+import styles from './milestone-page.css' with { type: 'text' };
 
 const MAX_FILE_LINKS = 30;
 
@@ -78,36 +79,4 @@ export function momentPage(
     <div class="onwards">${button('Back to the milestone', () => send({ type: 'detour', to: 'milestone' }))}</div>`;
 }
 
-addStyles(`
-.goal-box{margin:0 0 6px;padding:5px 10px 8px;border:1px solid var(--line);border-radius:10px}
-.goal-box figcaption{margin-bottom:5px;font-size:.93em}
-.requirements{margin-bottom:2px}
-.goals.requirements li{grid-template-columns:22px minmax(0,1fr);padding:4px 0;border:0;color:inherit}
-.requirements li{scroll-margin:8px 0 96px}
-.requirements code span{display:inline}
-.check-bar .split:not(:has(.one-line)){flex-wrap:wrap;row-gap:0}
-.requirements .small{white-space:nowrap}
-.requirements .found{margin:4px 0 0;padding:4px 8px;border-left:3px solid var(--bad);background:var(--tint);color:var(--fg);white-space:pre-line}
-.requirements.is-old :is(.icon,.found){--bad:var(--mute);color:var(--mute);border-color:var(--line)}
-.check-bar{margin-top:0;padding-top:5px;border-top:1px solid var(--line)}
-.check-bar .small{margin-bottom:3px}
-.check-bar .split:has(.check-links button+button){flex-wrap:wrap;row-gap:0}
-.check-links{display:flex;flex:none;gap:12px}
-.check-buttons{display:flex;flex-wrap:wrap;gap:0 6px}
-.check-buttons button{flex:auto;width:auto;padding-inline:4px}
-.comparison{scroll-margin-top:36px}
-.one-line{overflow:hidden;white-space:nowrap;text-overflow:ellipsis}
-.work-files{display:flex;flex-wrap:wrap;gap:0 14px}
-.figures{width:100%;font-variant-numeric:tabular-nums}
-.figures caption{margin-top:6px;text-align:left;font-weight:600}
-.figures th{font-weight:400;overflow-wrap:break-word}
-.figures :is(td,thead th){padding:2px 0 2px 8px;text-align:right;white-space:nowrap}
-.figures thead th{font-weight:600}
-.project-place code{white-space:normal;overflow-wrap:anywhere}
-.paths{list-style:none;margin:0 0 6px;padding:0}
-.paths .paths{margin:0 0 0 4px;padding-left:10px;border-left:1px solid var(--line)}
-.path-row{display:flex;align-items:center}
-.path-row:hover{background:var(--tint)}
-.path-row>:first-child{flex:1}
-.path-row .tool{display:grid;place-items:center;flex:none;width:26px;color:var(--mute)}
-`);
+addStyles(styles);

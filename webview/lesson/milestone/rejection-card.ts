@@ -5,6 +5,7 @@ import type { RejectedFile, RequirementResult } from '../../../lab-cluster/index
 import { icon } from '../../theme/icons.ts';
 import { addStyles } from '../../theme/styles.ts';
 import { button, fold, type Send } from '../parts.ts';
+import styles from './rejection-card.css' with { type: 'text' };
 
 /** `requirement`: its index in the result. */
 export function rejectionCard(
@@ -27,17 +28,4 @@ function withCode(sentence: string): readonly unknown[] {
   return sentence.split(/`([^`]+)`/).map((part, index) => (index % 2 === 0 ? part : html`<code>${part}</code>`));
 }
 
-addStyles(`
-.rejection{margin-top:6px;padding:5px 10px 2px;border:1px solid var(--bad);border-radius:8px;background:color-mix(in srgb,var(--bad) 6%,var(--bg));color:var(--fg)}
-.rejection>.link{display:flex;align-items:center;gap:6px;font-weight:600}
-.goals .rejection .icon{margin:0;stroke-width:1.2}
-.rejection p{margin:0 0 6px}
-.rejection p code{display:inline-block}
-.rejection details{border:0}
-.rejection summary{min-height:26px}
-.fix{display:flex;flex-wrap:wrap;align-items:center;gap:0 6px;margin-bottom:4px;padding:2px 4px;border:1px solid var(--line);border-radius:6px;background:var(--bg)}
-.fix pre{flex:1 1 auto;padding:4px}
-.fix .second{width:auto;margin:2px 0;padding-inline:10px}
-.is-old .rejection{border-color:var(--line);background:none}
-.is-old .fix{display:none}
-`);
+addStyles(styles);
