@@ -1,4 +1,4 @@
-// Settings for vitest, which runs all tests that need no editor. `npx vitest` reads the source files.
+// Settings for vitest, which runs all tests that need no browser. `npx vitest` reads the source files.
 // `npm test` and `npm run unit` bundle them first, which is faster (scripts/lib/bundled-tests.mjs).
 import { defaultExclude, defineConfig, type ViteUserConfig } from 'vitest/config';
 import { testAliases, withTestWindow } from './scripts/lib/test-sources.mjs';
@@ -35,7 +35,7 @@ const project = (name: string, files: string, without: readonly string[] = []): 
   test: {
     name,
     include: [files],
-    exclude: [...defaultExclude, ...without],
+    exclude: [...defaultExclude, '**/*.browser.test.ts', ...without],
     // Node loads the bundled code itself.
     server: { deps: { external: [bundles === undefined ? /test-window\.mjs$/ : /\.mjs$/] } },
     // These timeouts only end tests that would never finish. They are long because the computer may be slow and busy.

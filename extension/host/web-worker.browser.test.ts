@@ -5,11 +5,9 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
-import type { Browser, BrowserContext, Frame, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { type Browser, type BrowserContext, expect, type Frame, type Page, test } from '@playwright/test';
 import { requireFreshBuild } from '../../lab-cluster/testing/fresh-build.ts';
 import { createScript, FILLS, podWithClaim } from '../../lab-cluster/testing/fixtures/large-volume.ts';
-import { needs } from '../../lab-cluster/testing/skip.ts';
 import { findChromium, launchChromium } from '../../scripts/lib/chromium.mjs';
 import { findFirefox, launchFirefox } from '../../scripts/lib/firefox.mjs';
 import { serveSite } from '../../scripts/lib/local-site.mjs';
@@ -24,7 +22,7 @@ const keep = (page: Page | Frame) => call(page, 'keep', { dir: '/cluster', holde
 const start = (page: Page | Frame) => call(page, 'start', { workers: 1, speed: 'max' });
 let site: Awaited<ReturnType<typeof serveSite>>;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   requireFreshBuild('dist/host/worker.cjs', 'npm run build');
   const { outputFiles } = await build({
     entryPoints: [path.join(root, 'extension/test/worker-page.ts')],
@@ -54,19 +52,19 @@ beforeAll(async () => {
     return name === undefined ? pages[url] : url.endsWith('.gz') ? gzipSync(shipped(name)) : shipped(name);
   });
 });
-afterAll(() => site.close());
+test.afterAll(() => site.close());
 
 for (const [name, program, launch] of [
   ['Chromium', await findChromium(), launchChromium],
   ['Firefox', findFirefox(), launchFirefox],
 ] as const) {
-  describe(name, () => {
-    const installed = needs({ [name]: program });
+  test.describe(name, () => {
+    test.skip(program === undefined, `need ${name}`);
     let browser: Browser | undefined;
     let context: BrowserContext;
-    beforeEach(async () => void (context = await (browser ??= await launch()).newContext()));
-    afterEach(() => context.close());
-    afterAll(() => browser?.close());
+    test.beforeEach(async () => void (context = await (browser ??= await launch()).newContext()));
+    test.afterEach(() => context.close());
+    test.afterAll(() => browser?.close());
     const open = async (url: string): Promise<Page> => {
       const page = await context.newPage();
       await page.goto(url, { timeout: 180_000 });
@@ -77,7 +75,7 @@ for (const [name, program, launch] of [
       ['a server, without Web Locks', () => `${site.url}/#without-locks`],
       ['one file', () => String(pathToFileURL(singleFile))],
     ] as const) {
-      test(`keeps the cluster for one tab, and after a reload, from ${place}`, installed, async () => {
+      test(`keeps the cluster for one tab, and after a reload, from ${place}`, async () => {
         const page = await open(url());
         expect(await keep(page)).toEqual({ outcome: 'kept' });
         await start(page);
@@ -96,7 +94,7 @@ for (const [name, program, launch] of [
       });
     }
 
-    test('keeps 100 MiB in a volume after a reload', { ...installed, timeout: 600_000 }, async () => {
+    test('keeps 100 MiB in a volume after a reload', async () => {
       const page = await open(site.url);
       const checksum = async (): Promise<string | undefined> => {
         const output = await type(
@@ -118,7 +116,7 @@ for (const [name, program, launch] of [
       expect([await checksum(), before]).toEqual([before, expect.any(String)]);
     });
 
-    test('loads helm, openssl, yq and the descriptions of fields from the server on first use', installed, async () => {
+    test('loads helm, openssl, yq and the descriptions of fields from the server on first use', async () => {
       const page = await open(site.url);
       await start(page);
       const output = await type(
@@ -128,7 +126,7 @@ for (const [name, program, launch] of [
       expect(output).toMatch(/Deployment.*BEGIN PRIVATE KEY.*DESCRIPTION:\s+NodeName/s);
     });
 
-    test('runs a pod in a sandboxed frame, and says that its storage is blocked', installed, async () => {
+    test('runs a pod in a sandboxed frame, and says that its storage is blocked', async () => {
       const frame = (await open(`${site.url}/frame`)).frames()[1] as Frame;
       expect(await keep(frame)).toEqual({ outcome: 'failed', problem: 'the browser blocks its storage for this page' });
       await start(frame);

@@ -1,11 +1,9 @@
 // Tests Get Started in the web app, with a reload.
-import { expect, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { axeFindings } from '../test/drive/lesson.ts';
-import { needsPage, usePage } from '../test/web-app/page-tests.ts';
+import { test } from '../test/web-app/page-tests.ts';
 
-const { openPage } = usePage();
-
-test('the main buttons lead to the course, beside the manifest and the picture', needsPage, async () => {
+test('the main buttons lead to the course, beside the manifest and the picture', async ({ openPage }) => {
   const tab = await openPage('#/start');
   const { page } = tab;
   const guide = page.frameLocator('iframe[data-view="kubelab.tour"]');

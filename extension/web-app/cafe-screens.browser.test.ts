@@ -1,13 +1,11 @@
 // Looks at the café's first screen and at a milestone's layout in the built page in Chromium: wide and narrow, and with
 // a rejected file.
-import { expect, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { courseLesson } from '../../lab-cluster/testing/course/course.ts';
 import type { PageTab } from '../test/web-app/driver.ts';
-import { needsPage, usePage } from '../test/web-app/page-tests.ts';
+import { test } from '../test/web-app/page-tests.ts';
 import { audit } from '../test/web-app/window.ts';
 
-const { openPage } = usePage();
-const options = { ...needsPage, timeout: 300_000 };
 const LAPTOP = { width: 1366, height: 768 };
 const THEMES = {
   dark: { colorScheme: 'dark', contrast: 'no-preference' },
@@ -29,7 +27,7 @@ async function lookInAllThemes(tab: PageTab, state: string): Promise<void> {
   }
 }
 
-test('the first screen shows the café, its diagram and all milestones without scrolling', options, async () => {
+test('the first screen shows the café, its diagram and all milestones without scrolling', async ({ openPage }) => {
   const tab = await openPage('#/paths/project', { viewport: LAPTOP });
   await tab.home.getByRole('link', { name: 'Start milestone 1' }).waitFor();
   await tab.home.getByRole('img', { name: /Deployment web has 2 pods.*It calls api/ }).waitFor();
@@ -41,7 +39,7 @@ test('the first screen shows the café, its diagram and all milestones without s
   expect(tab.errors).toEqual([]);
 });
 
-test('a learner repairs a rejected file with one click, and opens the café', options, async () => {
+test('a learner repairs a rejected file with one click, and opens the café', async ({ openPage }) => {
   const solved = courseLesson('lessons/72-cafe-services').project?.solved ?? {};
   const tab = await openPage('#/lesson/cafe-services', { viewport: LAPTOP });
   const { page, lesson } = tab;

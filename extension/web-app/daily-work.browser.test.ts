@@ -1,14 +1,12 @@
 // Tests the work after the first Apply in Chromium: lenses, repairs, events, and a link to an open box.
-import { expect, onTestFinished, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { serveSite } from '../../scripts/lib/local-site.mjs';
 import { axeFindings } from '../test/drive/lesson.ts';
 import type { PageTab } from '../test/web-app/driver.ts';
 import { button, message, ready, runCommand } from '../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../test/web-app/page-tests.ts';
+import { onTestFinished, test } from '../test/web-app/page-tests.ts';
 import { LESSON_1, untilAddress } from '../test/web-app/window.ts';
 import { embedSnippet } from './embed/embedded.ts';
-
-const { openPage } = usePage();
 
 /** With KUBELAB_SCREENSHOTS=yes, it saves the state in both themes. */
 async function shoot({ page }: PageTab, name: string): Promise<void> {
@@ -20,73 +18,71 @@ async function shoot({ page }: PageTab, name: string): Promise<void> {
   }
 }
 
-test(
-  'after a lesson, an edit shows its effect, each mistake has a way on, and a reload keeps the work',
-  needsPage,
-  async () => {
-    const tab = await openPage(LESSON_1);
-    await tab.untilTerminalShows('what-a-cluster-is $');
-    await shoot(tab, 'lesson');
-    await tab.press('Leave');
-    await untilAddress(tab, '#/playground');
-    await tab.untilTerminalShows('workspace $');
-    const sample = await tab.copyText();
-    await tab.apply();
-    await button(tab, '3/3 ready').waitFor();
+test('after a lesson, an edit shows its effect, each mistake has a way on, and a reload keeps the work', async ({
+  openPage,
+}) => {
+  const tab = await openPage(LESSON_1);
+  await tab.untilTerminalShows('what-a-cluster-is $');
+  await shoot(tab, 'lesson');
+  await tab.press('Leave');
+  await untilAddress(tab, '#/playground');
+  await tab.untilTerminalShows('workspace $');
+  const sample = await tab.copyText();
+  await tab.apply();
+  await button(tab, '3/3 ready').waitFor();
 
-    const edited = sample.replace('nginx:1.27', 'nginx:9.99');
-    await tab.replaceText(edited.replace('replicas', 'replcas').replace('containerPort', 'containerport'));
-    await button(tab, /^Show \d problems/).click();
-    await tab.apply();
-    await tab.cluster.locator('.card').getByText('Apply failed for').waitFor();
-    await shoot(tab, 'rejected');
-    await button(tab, 'Fix all auto-fixable problems').click();
-    await tab.cluster.locator('.card').getByText('You have edited').waitFor();
-    // There was a message too, if the replay of the first Apply had not ended.
-    expect(await message(tab, 'replcas').count()).toBe(0);
-    expect(await tab.copyText()).toBe(edited);
+  const edited = sample.replace('nginx:1.27', 'nginx:9.99');
+  await tab.replaceText(edited.replace('replicas', 'replcas').replace('containerPort', 'containerport'));
+  await button(tab, /^Show \d problems/).click();
+  await tab.apply();
+  await tab.cluster.locator('.card').getByText('Apply failed for').waitFor();
+  await shoot(tab, 'rejected');
+  await button(tab, 'Fix all auto-fixable problems').click();
+  await tab.cluster.locator('.card').getByText('You have edited').waitFor();
+  // There was a message too, if the replay of the first Apply had not ended.
+  expect(await message(tab, 'replcas').count()).toBe(0);
+  expect(await tab.copyText()).toBe(edited);
 
-    await tab.editor.press('ControlOrMeta+Home');
-    await tab.editor.getByRole('button', { name: /will not start: no such tag/ }).waitFor();
-    const marked = tab.editor.locator('.cm-line[style*=charts-blue]');
-    expect(await marked.allTextContents()).toEqual(['          image: nginx:9.99']);
-    expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
-    await shoot(tab, 'edited');
-    await button(tab, 'edited').click();
-    const removed = tab.editor.locator('del', { hasText: 'image: nginx:1.27' });
-    await expect
-      .poll(() => removed.evaluate((line) => line.getBoundingClientRect().bottom - innerHeight))
-      .toBeLessThan(0);
-    await shoot(tab, 'diff');
-    await tab.openFile('first-app.yaml');
-    await tab.editor.getByRole('button', { name: /will not start: no such tag/ }).click();
-    await marked.waitFor({ state: 'detached' });
+  await tab.editor.press('ControlOrMeta+Home');
+  await tab.editor.getByRole('button', { name: /will not start: no such tag/ }).waitFor();
+  const marked = tab.editor.locator('.cm-line[style*=charts-blue]');
+  expect(await marked.allTextContents()).toEqual(['          image: nginx:9.99']);
+  expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
+  await shoot(tab, 'edited');
+  await button(tab, 'edited').click();
+  const removed = tab.editor.locator('del', { hasText: 'image: nginx:1.27' });
+  await expect
+    .poll(() => removed.evaluate((line) => line.getBoundingClientRect().bottom - innerHeight))
+    .toBeLessThan(0);
+  await shoot(tab, 'diff');
+  await tab.openFile('first-app.yaml');
+  await tab.editor.getByRole('button', { name: /will not start: no such tag/ }).click();
+  await marked.waitFor({ state: 'detached' });
 
-    await runCommand(tab, 'Show Events');
-    const failed = tab.page
-      .frameLocator('iframe[title=Events]')
-      .getByRole('row', { name: 'Failed to pull image' })
-      .first();
-    await failed.waitFor();
-    await shoot(tab, 'events');
-    await failed.getByRole('button').click();
-    await tab.cluster.getByRole('button', { name: 'Clear selection' }).click();
-    const repair = tab.cluster.getByRole('button', { name: 'Roll back to revision 1' });
-    await repair.click();
-    await tab.openFile('first-app.yaml');
-    await button(tab, 'changed in the cluster').waitFor();
-    await marked.waitFor();
-    await shoot(tab, 'repaired');
+  await runCommand(tab, 'Show Events');
+  const failed = tab.page
+    .frameLocator('iframe[title=Events]')
+    .getByRole('row', { name: 'Failed to pull image' })
+    .first();
+  await failed.waitFor();
+  await shoot(tab, 'events');
+  await failed.getByRole('button').click();
+  await tab.cluster.getByRole('button', { name: 'Clear selection' }).click();
+  const repair = tab.cluster.getByRole('button', { name: 'Roll back to revision 1' });
+  await repair.click();
+  await tab.openFile('first-app.yaml');
+  await button(tab, 'changed in the cluster').waitFor();
+  await marked.waitFor();
+  await shoot(tab, 'repaired');
 
-    await tab.page.reload();
-    await button(tab, 'changed in the cluster').waitFor();
-    await tab.editor.getByRole('button', { name: /will not start/ }).waitFor();
-    expect(await tab.copyText()).toBe(edited);
-    expect(tab.errors).toEqual([]);
-  },
-);
+  await tab.page.reload();
+  await button(tab, 'changed in the cluster').waitFor();
+  await tab.editor.getByRole('button', { name: /will not start/ }).waitFor();
+  expect(await tab.copyText()).toBe(edited);
+  expect(tab.errors).toEqual([]);
+});
 
-test('a shared and an embedded link open at their box and moment', needsPage, async () => {
+test('a shared and an embedded link open at their box and moment', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground'));
   await tab.type('k run web --image=nginx:1.27; k wait --for=condition=Ready pod/web');
   await tab.untilTerminalShows('condition met');

@@ -3,52 +3,48 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { zipSync } from 'fflate';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { downloaded, ready } from '../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../test/web-app/page-tests.ts';
+import { onTestFinished, test } from '../test/web-app/page-tests.ts';
 import { audit, goTo } from '../test/web-app/window.ts';
 
-const { openPage } = usePage();
+test('a drill that was solved in the editor gets the same points on the class page, beside a damaged file', async ({
+  openPage,
+}) => {
+  const tab = await ready(openPage('#/drill/wiki-waits-for-disk', { reducedMotion: 'reduce' }));
+  const { home } = tab;
+  const save = (name: string) => downloaded(tab, () => home.getByRole('button', { name }).click());
+  await tab.press(/^Hint/);
+  await tab.type('k delete pvc wiki');
+  await tab.untilTerminalShows(/deleted.*\$/);
+  await tab.replaceText((await tab.copyText()).replace('fast-ssd', 'standard'));
+  await tab.apply();
+  await tab.lesson.locator('.banner.passed').waitFor();
+  await tab.press('Hand in');
+  await home.getByText('4 of 5 points.').waitFor();
+  await home.getByLabel('Your name').fill('=<b>1');
+  await goTo(tab, 'Teach');
+  await home.getByLabel('Your name').waitFor({ state: 'detached' });
+  await tab.page.goBack();
+  expect(await home.getByLabel('Your name').inputValue()).toBe('=<b>1');
+  const { name, text } = await save('Save my hand-in');
 
-test(
-  'a drill that was solved in the editor gets the same points on the class page, beside a damaged file',
-  needsPage,
-  async () => {
-    const tab = await ready(openPage('#/drill/wiki-waits-for-disk', { reducedMotion: 'reduce' }));
-    const { home } = tab;
-    const save = (name: string) => downloaded(tab, () => home.getByRole('button', { name }).click());
-    await tab.press(/^Hint/);
-    await tab.type('k delete pvc wiki');
-    await tab.untilTerminalShows(/deleted.*\$/);
-    await tab.replaceText((await tab.copyText()).replace('fast-ssd', 'standard'));
-    await tab.apply();
-    await tab.lesson.locator('.banner.passed').waitFor();
-    await tab.press('Hand in');
-    await home.getByText('4 of 5 points.').waitFor();
-    await home.getByLabel('Your name').fill('=<b>1');
-    await goTo(tab, 'Teach');
-    await home.getByLabel('Your name').waitFor({ state: 'detached' });
-    await tab.page.goBack();
-    expect(await home.getByLabel('Your name').inputValue()).toBe('=<b>1');
-    const { name, text } = await save('Save my hand-in');
+  await goTo(tab, 'Teach');
+  const file = { name, mimeType: 'application/json', buffer: Buffer.from(text) };
+  await home
+    .getByLabel('choose files')
+    .setInputFiles([{ ...file, name: 'cut', buffer: file.buffer.subarray(0, 200) }, file]);
+  await home.getByRole('row', { name: /^=<b>1 4\s?\/5/ }).waitFor();
+  await home.getByRole('row', { name: /^cut .*damaged/ }).waitFor();
+  await audit(tab, 'the class page');
+  expect((await save('Save CSV')).text).toContain(`"'=<b>1","${name}","The wiki does not start",4,5,1,,1,1\r\n`);
+  await home.getByRole('button', { name: /^Open cluster/ }).click();
+  await tab.page.getByText('This cluster is a copy').first().waitFor();
+  await tab.editor.getByText('standard').waitFor();
+  expect(tab.errors).toEqual([]);
+});
 
-    await goTo(tab, 'Teach');
-    const file = { name, mimeType: 'application/json', buffer: Buffer.from(text) };
-    await home
-      .getByLabel('choose files')
-      .setInputFiles([{ ...file, name: 'cut', buffer: file.buffer.subarray(0, 200) }, file]);
-    await home.getByRole('row', { name: /^=<b>1 4\s?\/5/ }).waitFor();
-    await home.getByRole('row', { name: /^cut .*damaged/ }).waitFor();
-    await audit(tab, 'the class page');
-    expect((await save('Save CSV')).text).toContain(`"'=<b>1","${name}","The wiki does not start",4,5,1,,1,1\r\n`);
-    await home.getByRole('button', { name: /^Open cluster/ }).click();
-    await tab.page.getByText('This cluster is a copy').first().waitFor();
-    await tab.editor.getByText('standard').waitFor();
-    expect(tab.errors).toEqual([]);
-  },
-);
-
-test('the class page finds the files in nested folders and archives, chosen or dropped', needsPage, async () => {
+test('the class page finds the files in nested folders and archives, chosen or dropped', async ({ openPage }) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-class-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   mkdirSync(path.join(folder, 'ann/late'), { recursive: true });

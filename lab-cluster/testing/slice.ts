@@ -1,11 +1,9 @@
-// Samples generated inputs and combinations, never written cases. The choice changes with each release, or with
-// KUBELAB_SEED.
+// Samples generated inputs and combinations, never written cases. KUBELAB_SEED changes the choice.
 import { sampleSeed } from '../../scripts/lib/sample-seed.mjs';
-import { RELEASE } from '../base/release.ts';
 import { createRng } from '../base/sim/rng.ts';
 import type { Rng } from '../base/sim/sim.ts';
 
-export const SAMPLE_SEED = sampleSeed(RELEASE);
+export const SAMPLE_SEED = sampleSeed();
 
 export function sampleRng(sweep: string): Rng {
   // The first numbers of a stream hardly differ between neighbouring seeds.

@@ -4,12 +4,11 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
-import { manifest } from '../lib/manifest.mjs';
 import { root } from '../lib/paths.mjs';
 import { sampleSeed } from '../lib/sample-seed.mjs';
 import { inWebWorker, webEngines } from '../lib/web-worker.mjs';
 
-const SEEDS = [1, sampleSeed(manifest.version)];
+const SEEDS = [1, sampleSeed()];
 const outDir = path.join(root, 'out/determinism');
 mkdirSync(outDir, { recursive: true });
 

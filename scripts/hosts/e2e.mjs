@@ -37,7 +37,6 @@ import { desktopCommand, desktopExecutable } from '../lib/desktop.mjs';
 import { mustRun } from '../lib/exec.mjs';
 import { runInCodeServer, runInDesktop } from '../lib/host-suite.mjs';
 import { shootWindow } from '../lib/lean-vscode.mjs';
-import { manifest } from '../lib/manifest.mjs';
 import { withLastingVscode } from '../lib/lasting-vscode.mjs';
 import { out } from '../lib/paths.mjs';
 import { createReport } from '../lib/report.mjs';
@@ -60,7 +59,7 @@ const themes = process.argv.includes('--no-screenshots')
 if (process.argv.includes('--slice')) process.env.KUBELAB_SLICE = 'yes';
 const report = createReport();
 const say = (line) => console.log(line);
-const seed = sampleSeed(manifest.version);
+const seed = sampleSeed();
 say(describeSeed(seed));
 
 if (only === 'desktop') {

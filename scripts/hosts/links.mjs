@@ -10,7 +10,7 @@ if (!/^[1-9]\d{0,3}$/.test(count)) {
 const env = { ...process.env, KUBELAB_LINKS: count };
 process.exit(
   (
-    await run(process.execPath, ['scripts/test-parts/unit.mjs', 'share/random-links', '--reporter=verbose'], {
+    await run(process.execPath, ['scripts/hosts/playwright.mjs', '--built', 'share/random-links'], {
       env,
       show: true,
     })

@@ -15,7 +15,6 @@ import { launchChromium } from '../lib/chromium.mjs';
 import { courseIndex } from '../lib/course-index.mjs';
 import { duration } from '../lib/exec.mjs';
 import { launchFirefox } from '../lib/firefox.mjs';
-import { manifest } from '../lib/manifest.mjs';
 import { pageFolder } from '../lib/page-build.mjs';
 import { out, root } from '../lib/paths.mjs';
 import { createReport } from '../lib/report.mjs';
@@ -28,7 +27,7 @@ const { values: flags, positionals: names } = parseArgs({
     firefox: { type: 'boolean' },
     'single-file': { type: 'boolean' },
     slice: { type: 'boolean' },
-    seed: { type: 'string', default: String(sampleSeed(manifest.version)) },
+    seed: { type: 'string', default: String(sampleSeed()) },
     tabs: { type: 'string', default: '2' },
   },
 });

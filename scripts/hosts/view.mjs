@@ -11,7 +11,6 @@ import { servePage } from '../../webview/dev/serve-page.mjs';
 import { cases } from '../../webview/dev/view-cases.mjs';
 import { ensureChromium } from '../lib/chromium.mjs';
 import { mustRun } from '../lib/exec.mjs';
-import { manifest } from '../lib/manifest.mjs';
 import { out } from '../lib/paths.mjs';
 import { createReport } from '../lib/report.mjs';
 import { reach, setLook } from '../../webview/dev/cluster-stories.mjs';
@@ -34,7 +33,7 @@ const report = createReport();
 
 await mustRun(process.execPath, ['scripts/generate/generate.mjs']);
 const site = await servePage(folder, await ensureChromium(console.log));
-const seed = sampleSeed(manifest.version);
+const seed = sampleSeed();
 console.log(describeSeed(seed));
 // The seed chooses which state gets which theme and size.
 let turn = createHash('sha256').update(String(seed)).digest().readUInt16BE();

@@ -1,12 +1,11 @@
-// The seed from which tests draw their samples. Each release tries other cases, and each run of one release tries the
-// same.
+// The seed from which tests draw their samples. It's always the same, so a result depends only on the code. A whole run
+// of test:all chooses a new one for each commit.
 
-/**
- * 1002003 for version 1.2.3, unless KUBELAB_SEED names another.
- * @param {string} version
- */
-export function sampleSeed(version, chosen = process.env['KUBELAB_SEED'] ?? '') {
-  if (chosen === '') return version.split('.', 3).reduce((seed, part) => seed * 1000 + Number.parseInt(part, 10), 0);
+const USUAL_SEED = 41_000;
+
+/** KUBELAB_SEED names another seed. */
+export function sampleSeed(chosen = process.env['KUBELAB_SEED'] ?? '') {
+  if (chosen === '') return USUAL_SEED;
   if (!/^\d{1,9}$/.test(chosen))
     throw new Error(`KUBELAB_SEED must be a whole number of at most 9 digits, not "${chosen}".`);
   return Number(chosen);

@@ -18,6 +18,8 @@ const PATTERNS = {
 };
 
 const TEST_KINDS = Object.keys(PATTERNS);
+/** Playwright Test runs the others. */
+const VITEST_KINDS = TEST_KINDS.filter((kind) => kind !== 'browser');
 
 const allFiles = FOLDERS.flatMap((folder) =>
   readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
@@ -45,7 +47,7 @@ export function testFiles(words, kinds) {
  * @param {readonly string[]} args
  */
 export function readChoice(args) {
-  const kinds = TEST_KINDS.filter((kind) => args.includes(`--${kind}`));
+  const kinds = VITEST_KINDS.filter((kind) => args.includes(`--${kind}`));
   const exceptions = args.filter((word) => word.startsWith('--except='));
   const ownFlags = [...exceptions, ...kinds.map((kind) => `--${kind}`)];
   const words = args.filter((word) => !ownFlags.includes(word));
@@ -54,7 +56,7 @@ export function readChoice(args) {
   const leftOut = exceptions.flatMap((word) => testFiles([word.replace('--except=', '')], []));
   return {
     paths,
-    files: testFiles(paths, kinds).filter((file) => !leftOut.includes(file)),
+    files: testFiles(paths, kinds.length > 0 ? kinds : VITEST_KINDS).filter((file) => !leftOut.includes(file)),
     flags: words.slice(paths.length),
   };
 }

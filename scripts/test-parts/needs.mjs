@@ -30,19 +30,22 @@ const PROVIDERS = {
   },
 };
 
+/** @type {Map<Need, Obstacle | undefined>} */
+const tried = new Map();
+
 /**
- * Provides one need after the other, because Debian's installer runs only once at a time. Returns those that it could
- * not provide. A missing program is a failure only in CI.
+ * Provides one need after the other, because Debian's installer runs only once at a time, and each need only once.
+ * Returns the obstacle of each need that it could not provide. A missing program is a failure only in CI.
  * @param {readonly Need[]} needs
  */
 export async function provide(needs) {
-  /** @type {Map<Need, Obstacle>} */
-  const obstacles = new Map();
-  for (const need of new Set(needs)) {
+  for (const need of needs) {
+    if (tried.has(need)) continue;
     console.log(`preparing: ${need}`);
+    tried.set(need, undefined);
     await PROVIDERS[need]().catch((error) =>
-      obstacles.set(need, { reason: error.message, isFailure: isCi || need === 'build' }),
+      tried.set(need, { reason: error.message, isFailure: isCi || need === 'build' }),
     );
   }
-  return obstacles;
+  return tried;
 }

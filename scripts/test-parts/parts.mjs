@@ -1,4 +1,5 @@
 // The table of all parts of the tests, and which of them each command runs.
+import { testFiles } from '../lib/test-files.mjs';
 
 /**
  * @typedef {object} Part
@@ -13,6 +14,7 @@ const WEB_JOURNEY = ['web-app/daily-work', 'storage/large-file'];
 const WEB_STORAGE = ['web-app/storage/'];
 const WEB_LIFE = ['storage/long-life'];
 const WEB_SHARING = ['web-app/share/', 'web-app/loader/', 'web-app/homework', 'host/web-worker'];
+const WEB_OTHERS = [...WEB_JOURNEY, ...WEB_STORAGE, ...WEB_SHARING];
 const JUDGE = ['testing/verdicts/'];
 const COURSE = ['features/course/', 'features/exam/', 'testing/answers/'];
 
@@ -20,31 +22,37 @@ const unit = (kind, paths = [], except = []) =>
   ['test-parts/unit.mjs', ...paths, `--${kind}`, '--slice', ...except.map((path) => `--except=${path}`)].join(' ');
 const vscode = (only) => `hosts/e2e.mjs --packaged --no-screenshots --lean --slice --only ${only}`;
 
+function web(name, paths, except = []) {
+  const leftOut = except.flatMap((path) => testFiles([path], ['browser']));
+  const files = testFiles(paths, ['browser']).filter((file) => !leftOut.includes(file));
+  return ['hosts/playwright.mjs --built --project=web', `--output=out/test-results/${name}`, ...files].join(' ');
+}
+
 /** @type {(name: string, tier: Part['tier'], needs: Part['needs'], command: string) => Part} */
 const part = (name, tier, needs, command) => ({ name, tier, needs, command });
 
-/** Two parts run at a time, in this order. The last ones use all processors, so that none is idle at the end. */
+/** schedule.mjs says which run together. The last ones use all processors, so that none is idle at the end. */
 export const PARTS = [
   part('quick', 'npm test', [], unit('quick')),
   part('check', '.ci/run', [], 'tidy/check.mjs'),
   part('packages', '.ci/run', ['build', 'VS Code'], 'release/package.mjs --packaged --check'),
   part('vscode-journey', '.ci/run', ['build', 'VS Code'], vscode('journey')),
-  part('web-journey', '.ci/run', ['build', 'Chromium'], unit('browser', WEB_JOURNEY)),
+  part('web-journey', '.ci/run', ['build', 'Chromium'], web('web-journey', WEB_JOURNEY)),
 
   part('vscode-editor', 'test:all', ['build', 'VS Code'], vscode('drive')),
   part('vscode-hosts', 'test:all', ['build', 'VS Code'], vscode('host,app,folder,objects,palette,web,restricted')),
   part('vscode-course', 'test:all', ['build', 'VS Code'], vscode('lesson,home,project,exam')),
   part('vscode-screens', 'test:all', ['build', 'VS Code'], vscode('screens')),
   part('vscode-reloads', 'test:all', ['build', 'VS Code'], vscode('keep,life,reinstall')),
+  part('web-screens', 'test:all', ['build', 'Chromium'], web('web-screens', [], WEB_OTHERS)),
   part(
-    'web-screens',
+    'web-storage',
     'test:all',
     ['build', 'Chromium'],
-    unit('browser', [], [...WEB_JOURNEY, ...WEB_STORAGE, ...WEB_SHARING]),
+    web('web-storage', WEB_STORAGE, [...WEB_JOURNEY, ...WEB_LIFE]),
   ),
-  part('web-storage', 'test:all', ['build', 'Chromium'], unit('browser', WEB_STORAGE, [...WEB_JOURNEY, ...WEB_LIFE])),
-  part('web-life', 'test:all', ['build', 'Chromium'], unit('browser', WEB_LIFE)),
-  part('web-sharing', 'test:all', ['build', 'Chromium', 'WebKit'], unit('browser', WEB_SHARING)),
+  part('web-life', 'test:all', ['build', 'Chromium'], web('web-life', WEB_LIFE)),
+  part('web-sharing', 'test:all', ['build', 'Chromium', 'WebKit'], web('web-sharing', WEB_SHARING)),
   part('web-course', 'test:all', ['build', 'Chromium'], 'hosts/page-course.mjs --slice'),
   part('cluster-view', 'test:all', ['Chromium'], 'hosts/view.mjs --slice'),
   part('determinism', 'test:all', ['Chromium', 'VS Code'], 'hosts/determinism.mjs'),

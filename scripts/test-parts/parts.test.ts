@@ -9,6 +9,11 @@ const argumentsOf = (script: string, parts: readonly Part[]): readonly string[][
 const filesOf = (parts: readonly Part[]): readonly string[] =>
   argumentsOf('test-parts/unit.mjs', parts)
     .flatMap((words) => readChoice(words).files)
+    .concat(
+      argumentsOf('hosts/playwright.mjs', parts)
+        .flat()
+        .filter((word) => word.endsWith('.browser.test.ts')),
+    )
     .sort();
 
 test('each test file belongs to exactly one part, except the rules that check runs', () => {

@@ -1,14 +1,14 @@
 // npm test: runs the part `quick`: the unit tests, and validation, Apply, the judge, flows, boxes and one lesson. It
 // needs only Node and npm.
-// npm run test:all -- [PART …]: runs the named parts, or all that have not yet passed on this commit. A failure stops
-// no other part.
+// npm run test:all -- [PART …]: runs the named parts. Without names, it runs all that have not yet passed on this
+// commit, with a seed that only this commit has. A failure of `check` or `quick` stops the run, and no other does.
 //   --list    prints the chosen parts, and runs none
 //   --again   also runs the parts that have passed
 //   --ci      runs what .ci/run runs after npm test
+import { currentCommit } from '../build/esbuild-options.mjs';
 import { duration, mustRun } from '../lib/exec.mjs';
 import { readFlags } from '../lib/flags.mjs';
 import { inTwoLanes } from '../lib/lanes.mjs';
-import { manifest } from '../lib/manifest.mjs';
 import { root } from '../lib/paths.mjs';
 import { createReport } from '../lib/report.mjs';
 import { describeSeed, sampleSeed } from '../lib/sample-seed.mjs';
@@ -17,10 +17,14 @@ import { provide } from './needs.mjs';
 import { PARTS } from './parts.mjs';
 import { openPassedParts } from './passed-parts.mjs';
 import { blockedResult, runPart } from './run-part.mjs';
+import { groupsOf, isFirst } from './schedule.mjs';
 
 const started = performance.now();
 const flags = readFlags(['all', 'list', 'again', 'ci'], {}, { allowsWords: true });
-const seed = sampleSeed(manifest.version);
+const isWholeRun = flags.all && !flags.ci && flags.words.length === 0;
+const commit = currentCommit();
+if (isWholeRun && commit !== undefined) process.env.KUBELAB_SEED ||= String(Number.parseInt(commit, 16));
+const seed = sampleSeed();
 const chosen = flags.words.length > 0 ? namedParts(flags.words) : partsOfTier();
 if (flags.list) {
   printTable(
@@ -31,7 +35,7 @@ if (flags.list) {
 }
 
 const passedParts = openPassedParts(root, seed);
-const resumes = flags.all && !flags.again && !flags.ci && flags.words.length === 0;
+const resumes = isWholeRun && !flags.again;
 /** @type {Map<string, import('./run-part.mjs').Result>} */
 const results = new Map();
 for (const { name } of resumes ? chosen : []) {
@@ -45,8 +49,11 @@ const waiting = chosen.filter(({ name }) => !results.has(name));
 process.env.GOGC ??= '400';
 // Two parts must not generate the same files at once.
 await mustRun(process.execPath, ['scripts/generate/generate.mjs']);
-const obstacles = provide(waiting.flatMap(({ needs }) => needs));
-await inTwoLanes(waiting.map((part) => () => runAndRecord(part)));
+for (const group of groupsOf(waiting)) {
+  const obstacles = await provide(group.flatMap(({ needs }) => needs));
+  await inTwoLanes(group.map((part) => () => runAndRecord(part, obstacles, { isAlone: group.length === 1 })));
+  if (group.some((part) => isFirst(part) && results.get(part.name).outcome === 'FAILED')) break;
+}
 printSummary();
 
 function partsOfTier() {
@@ -66,19 +73,10 @@ function namedParts(names) {
   return PARTS.filter(({ name }) => names.includes(name));
 }
 
-/** A part without needs starts while those of the others are still being provided. */
-async function obstacleOf({ needs }) {
-  for (const need of needs) {
-    const obstacle = (await obstacles).get(need);
-    if (obstacle !== undefined) return obstacle;
-  }
-  return undefined;
-}
-
-async function runAndRecord(part) {
+async function runAndRecord(part, obstacles, options) {
   passedParts.forget(part.name);
-  const obstacle = await obstacleOf(part);
-  const result = obstacle ? blockedResult(part.name, obstacle) : await runPart(part, { isAlone: waiting.length === 1 });
+  const obstacle = part.needs.map((need) => obstacles.get(need)).find((found) => found !== undefined);
+  const result = obstacle ? blockedResult(part.name, obstacle) : await runPart(part, options);
   results.set(part.name, result);
   if (result.outcome === 'passed') passedParts.save(part.name, result);
 }
@@ -87,17 +85,20 @@ async function runAndRecord(part) {
 function printSummary() {
   const ended = chosen.map(({ name }) => ({ name, ...results.get(name) }));
   const shown = (ms) => (ms === undefined ? '' : duration(ms));
-  const rows = ended.map(({ name, outcome, ms, cpuMs }) => [name, outcome, shown(ms), shown(cpuMs)]);
+  const rows = ended.map(({ name, outcome, ms, cpuMs }) => [name, outcome ?? 'not run', shown(ms), shown(cpuMs)]);
   console.log('');
   printTable(['part', 'result', 'time', 'CPU'], rows);
   if (flags.all) console.log(`This run took ${duration(performance.now() - started)}. ${describeSeed(seed)}`);
   else
     console.log('`.ci/run` adds types, lint, all written cases and two journeys. `npm run test:all` runs every part.');
+  const seedSetting = process.env.KUBELAB_SEED ? `KUBELAB_SEED=${seed} ` : '';
   const report = createReport();
   for (const { name, outcome, counts, failures } of ended) {
     if (outcome === 'FAILED')
-      console.log([`FAILED PART ${name}. \`npm run test:all -- ${name}\` repeats it.`, ...failures].join('\n'));
-    report.add(counts);
+      console.log(
+        [`FAILED PART ${name}. \`${seedSetting}npm run test:all -- ${name}\` repeats it.`, ...failures].join('\n'),
+      );
+    if (counts !== undefined) report.add(counts);
   }
   report.end();
 }

@@ -1,6 +1,6 @@
-// npm run unit -- [PATH …] [-t NAME]: bundles the tests that need no editor, and runs them with vitest. PATH is a part
+// npm run unit -- [PATH …] [-t NAME]: bundles the tests that need no browser, and runs them with vitest. PATH is a part
 // of the path of test files. vitest gets all flags but these:
-//   --quick, --slow, --sweep, --browser, --rules   run only these kinds of files (scripts/lib/test-files.mjs)
+//   --quick, --slow, --sweep, --rules   run only these kinds of files (scripts/lib/test-files.mjs)
 //   --except=PATH   leaves out these files
 //   --slice         runs a sample of the generated inputs, as .ci/run and test:all do
 //   --slowest       lists the 50 slowest files
@@ -8,7 +8,6 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { bundleTests } from '../lib/bundled-tests.mjs';
 import { duration, mustRun, run } from '../lib/exec.mjs';
-import { manifest } from '../lib/manifest.mjs';
 import { out } from '../lib/paths.mjs';
 import { packageProgram } from '../lib/programs.mjs';
 import { createReport } from '../lib/report.mjs';
@@ -17,7 +16,7 @@ import { printTable } from '../lib/table.mjs';
 import { readChoice } from '../lib/test-files.mjs';
 
 if (process.argv.includes('--slice')) process.env.KUBELAB_SLICE = 'yes';
-const seed = sampleSeed(manifest.version);
+const seed = sampleSeed();
 
 const { paths, files, flags } = readChoice(
   process.argv.slice(2).filter((word) => !['--slice', '--slowest'].includes(word)),

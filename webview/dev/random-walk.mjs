@@ -1,6 +1,5 @@
 // Random clicks and keys in a messy cluster. After each, the frame must keep its promises.
 import assert from 'node:assert/strict';
-import { manifest } from '../../scripts/lib/manifest.mjs';
 import { sampleSeed } from '../../scripts/lib/sample-seed.mjs';
 import { shell } from './cluster-stories.mjs';
 
@@ -59,7 +58,7 @@ export const walkStory = {
 };
 
 async function walk(page) {
-  const seed = sampleSeed(manifest.version);
+  const seed = sampleSeed();
   const random = seeded(seed);
   const pick = (list) => list[Math.floor(random() * list.length)];
   const done = [];

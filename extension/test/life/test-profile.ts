@@ -2,11 +2,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { onTestFinished } from 'vitest';
-import { requireFreshBuild } from '../../../lab-cluster/testing/fresh-build.ts';
 import { openChromiumProfile } from '../../../scripts/lib/chromium.mjs';
 import { openFirefoxProfile } from '../../../scripts/lib/firefox.mjs';
-import { PAGE_FOLDER, serveSite } from '../web-app/driver.ts';
+import { serveSite } from '../web-app/driver.ts';
+import { onTestFinished, test } from '../web-app/page-tests.ts';
 import { startDriver } from '../web-app/webkit.ts';
 import { playwrightBrowser, WebProfile } from './web-profile.ts';
 import { launchWebKit } from './webkit-browser.ts';
@@ -14,7 +13,6 @@ import { launchWebKit } from './webkit-browser.ts';
 export async function testProfile(engine = 'chromium') {
   if (!['chromium', 'firefox', 'webkit'].includes(engine))
     throw new Error(`The browser must be chromium, firefox or webkit, not ${engine}.`);
-  requireFreshBuild(`${PAGE_FOLDER}/index.html`, 'npm run tool -- page');
   const [site, folder] = [await serveSite(), mkdtempSync(path.join(tmpdir(), 'kubelab-profile-'))];
   onTestFinished(() => {
     site.close();
@@ -26,9 +24,10 @@ export async function testProfile(engine = 'chromium') {
     () => (driver === undefined ? open(folder).then(playwrightBrowser) : launchWebKit(driver, folder)),
     site.url,
   );
-  onTestFinished(async ({ task }) => {
-    const file = `out/page-failures/${task.name.slice(0, 40).replace(/\W+/g, '-')}.png`;
-    if (task.result?.state === 'fail') await profile.screenshot(file).catch(() => undefined);
+  onTestFinished(async () => {
+    // Playwright traces only Chromium.
+    const info = test.info();
+    if (info.status === 'failed') await profile.screenshot(info.outputPath('failed.png')).catch(() => undefined);
     await profile.quit();
   });
   return { profile, folder, url: site.url };

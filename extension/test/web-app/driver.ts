@@ -1,6 +1,5 @@
 // Opens the built page in a browser, and uses its lesson, terminal and editor. `npm run tool -- page` must have run
 // before.
-import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -17,7 +16,6 @@ import {
 
 /** Scripts and tests run in the root of the checkout. */
 export const PAGE_FOLDER = path.resolve(process.env['KUBELAB_PAGE'] ?? 'dist/page');
-export const isPageBuilt = existsSync(path.join(PAGE_FOLDER, 'index.html'));
 /** The page must work below any path. */
 const BASE = '/school/course/';
 /** It only ends steps that would never finish. */

@@ -1,40 +1,54 @@
-// Gives a test file Chromium and a server for the built page, and each of its tests a new profile. A failure leaves
-// screenshots in out/.
-import type { Browser, BrowserContext, BrowserContextOptions } from 'playwright-core';
-import { afterAll, afterEach, beforeAll } from 'vitest';
+// The fixtures of the web app's tests: a server for the built page, and a new browser profile for each test.
+import { test as base, type BrowserContext, type BrowserContextOptions } from '@playwright/test';
 import { requireFreshBuild } from '../../../lab-cluster/testing/fresh-build.ts';
-import { needs } from '../../../lab-cluster/testing/skip.ts';
-import { findChromium, launchChromium } from '../../../scripts/lib/chromium.mjs';
-import { isPageBuilt, newProfile, PAGE_FOLDER, PageTab, type Site, serveSite } from './driver.ts';
+import { newProfile, PAGE_FOLDER, PageTab, type Site, serveSite } from './driver.ts';
 
-const executable = await findChromium();
+type CleanUp = () => unknown;
 
-export const needsPage = needs({ Chromium: executable, '`npm run tool -- page`': isPageBuilt });
+/** Opens a tab. `address` is relative to the page, for example `#/playground`. */
+export type OpenPage = (address?: string, options?: BrowserContextOptions) => Promise<PageTab>;
 
-/** Call this once, at the top of a test file. */
-export function usePage() {
-  let browser: Browser | undefined;
-  let served: Site | undefined;
-  let current: BrowserContext | undefined;
-  beforeAll(() => requireFreshBuild(`${PAGE_FOLDER}/index.html`, 'npm run tool -- page'));
-  afterEach(async ({ task }) => {
-    for (const [index, page] of (task.result?.state === 'fail' ? (current?.pages() ?? []) : []).entries())
-      await page
-        .screenshot({ path: `out/page-failures/${task.name.slice(0, 40).replace(/\W+/g, '-')}-${index + 1}.png` })
-        .catch(() => undefined);
-    await current?.close();
-    current = undefined;
-  });
-  afterAll(async () => {
-    await browser?.close();
-    served?.close();
-  });
-  const site = async (): Promise<Site> => (served ??= await serveSite());
-  /** The options count at the first call in a test. */
-  const profile = async (options?: BrowserContextOptions): Promise<BrowserContext> =>
-    (current ??= await newProfile((browser ??= await launchChromium()), options));
-  /** Opens a tab. `address` is relative to the page, for example `#/playground`. */
-  const openPage = async (address = '', options?: BrowserContextOptions): Promise<PageTab> =>
-    PageTab.open(await profile(options), new URL(address, (await site()).url).href);
-  return { site, profile, openPage };
+interface PageFixtures {
+  readonly site: Site;
+  /** The profile of this test. The options count at the first call. */
+  readonly profile: (options?: BrowserContextOptions) => Promise<BrowserContext>;
+  readonly openPage: OpenPage;
+  readonly cleanUps: CleanUp[];
+}
+
+const cleanUps: CleanUp[] = [];
+
+export const test = base.extend<PageFixtures, { readonly pageFolder: string }>({
+  pageFolder: [
+    async ({}, use) => {
+      requireFreshBuild(`${PAGE_FOLDER}/index.html`, 'npm run tool -- page');
+      await use(PAGE_FOLDER);
+    },
+    { scope: 'worker', auto: true },
+  ],
+  cleanUps: [
+    async ({}, use) => {
+      await use(cleanUps);
+      for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();
+    },
+    { auto: true },
+  ],
+  async site({ pageFolder }, use) {
+    const site = await serveSite(pageFolder);
+    await use(site);
+    site.close();
+  },
+  async profile({ browser }, use) {
+    let context: BrowserContext | undefined;
+    await use(async (options) => (context ??= await newProfile(browser, options)));
+    await context?.close();
+  },
+  async openPage({ profile, site }, use) {
+    await use(async (address = '', options) => PageTab.open(await profile(options), new URL(address, site.url).href));
+  },
+});
+
+/** Calls `cleanUp` when the running test has ended, even if it has failed. The last one runs first. */
+export function onTestFinished(cleanUp: CleanUp): void {
+  cleanUps.push(cleanUp);
 }

@@ -3,23 +3,19 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { onTestFinished, vi } from 'vitest';
-import { requireFreshBuild } from '../../../lab-cluster/testing/fresh-build.ts';
-import { needs } from '../../../lab-cluster/testing/skip.ts';
+import { expect } from '@playwright/test';
 import { freePort } from '../../../scripts/lib/local-site.mjs';
 import { findProgram } from '../../../scripts/lib/programs.mjs';
-import { isPageBuilt, PAGE_FOLDER, TIMEOUT_MS } from './driver.ts';
+import { TIMEOUT_MS } from './driver.ts';
+import { onTestFinished, test } from './page-tests.ts';
 
 /** WebDriver's codes for these keys. */
 export const F1 = '\uE031';
 export const ENTER = '\uE007';
-const PATIENCE = { timeout: TIMEOUT_MS, interval: 500 };
 
-export const needsWebKit = needs({
-  'webkit2gtk-driver': findProgram('WebKitWebDriver'),
-  xvfb: findProgram('Xvfb'),
-  '`npm run tool -- page`': isPageBuilt,
-});
+export function skipWithoutWebKit(): void {
+  test.skip(!findProgram('WebKitWebDriver') || !findProgram('Xvfb'), 'need webkit2gtk-driver and xvfb');
+}
 
 interface Target {
   readonly css: string;
@@ -31,7 +27,6 @@ interface Target {
 
 /** Opens a browser with empty storage. The end of the test writes a picture to `screenshot`, and closes the browser. */
 export async function openWebKit(url: string, screenshot: string) {
-  requireFreshBuild(`${PAGE_FOLDER}/index.html`, 'npm run tool -- page');
   const driver = await startDriver();
   const { sessionId } = await send<{ sessionId: string }>('POST', `${driver}/session`, { capabilities: {} });
   const session = `${driver}/session/${sessionId}`;
@@ -52,8 +47,11 @@ export async function openWebKit(url: string, screenshot: string) {
     if (found === null) throw new Error(`the page shows no ${css} with the text "${text}"`);
     return found;
   };
-  const until = (target: Target): Promise<string> =>
-    vi.waitFor(async () => Object.values(await find(target)).join(), PATIENCE);
+  const until = async (target: Target): Promise<string> => {
+    let element = '';
+    await expect(async () => (element = Object.values(await find(target)).join())).toPass({ timeout: TIMEOUT_MS });
+    return element;
+  };
   return {
     until,
     run: (inPage: () => void) => post<null>('execute/sync', { script: `(${String(inPage)})()`, args: [] }),
@@ -82,7 +80,7 @@ export async function startDriver(): Promise<string> {
   const driver = spawn('WebKitWebDriver', ['--host=127.0.0.1', `--port=${port}`], { env, stdio: 'ignore' });
   onTestFinished(() => void driver.kill());
   const url = `http://127.0.0.1:${port}`;
-  await vi.waitFor(() => send('GET', `${url}/status`), PATIENCE);
+  await expect(() => send('GET', `${url}/status`)).toPass({ timeout: TIMEOUT_MS });
   return url;
 }
 

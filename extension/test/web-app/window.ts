@@ -1,6 +1,5 @@
 // Uses the frame of the page as a user does: its header, its address and the keyboard. It also runs axe.
-import type { Locator } from 'playwright-core';
-import { expect } from 'vitest';
+import { expect, type Locator } from '@playwright/test';
 import { axeFindings } from '../drive/lesson.ts';
 import type { PageTab } from './driver.ts';
 

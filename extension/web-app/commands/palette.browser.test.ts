@@ -1,11 +1,9 @@
 // Tests the commands of the palette that need the page's own editor.
-import { expect, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { message, ready, runCommand } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { test } from '../../test/web-app/page-tests.ts';
 
-const { openPage } = usePage();
-
-test('F1 creates a Deployment, validates it, and explains a field', needsPage, async () => {
+test('F1 creates a Deployment, validates it, and explains a field', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground'));
   await runCommand(tab, 'New Deployment', 'bakery');
   await tab.editor.getByText('name: bakery').first().waitFor();

@@ -2,15 +2,14 @@
 // get.
 import type { IncomingHttpHeaders } from 'node:http';
 import { gzipSync } from 'node:zlib';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { startLoopbackInternet } from '../../../lab-cluster/testing/downloads/loopback-internet.node.ts';
 import { BLOCK_BYTES, padded, writeHeader } from '../../../lab-cluster/unix/archive/tar-header.ts';
 import { axeFindings } from '../../test/drive/lesson.ts';
 import type { PageTab } from '../../test/web-app/driver.ts';
 import { answer, button, ready } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { onTestFinished, test } from '../../test/web-app/page-tests.ts';
 
-const { openPage, profile } = usePage();
 const manifest = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
 
 function tar(files: Readonly<Record<string, string>>): string {
@@ -36,7 +35,7 @@ async function drop({ page }: PageTab, name: string, content: string | Buffer): 
   await page.locator('.file-drop').dispatchEvent('drop', { dataTransfer });
 }
 
-test('downloads only after consent, and keeps a dropped file over a reload', needsPage, async () => {
+test('downloads only after consent, and keeps a dropped file over a reload', async ({ openPage }) => {
   const received: IncomingHttpHeaders[] = [];
   const internet = await startLoopbackInternet(({ url, headers }, response) => {
     received.push(headers);
@@ -76,7 +75,7 @@ test('downloads only after consent, and keeps a dropped file over a reload', nee
   expect(received.map(({ cookie, referer }) => cookie ?? referer)).toEqual([undefined, undefined]);
 });
 
-test('clones from a dropped archive, and installs a chart from a trusted name', needsPage, async () => {
+test('clones from a dropped archive, and installs a chart from a trusted name', async ({ openPage, profile }) => {
   const chart = gzipSync(
     tar({ 'web/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n', 'web/templates/a.yaml': manifest('chart') }),
   );

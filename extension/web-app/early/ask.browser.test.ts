@@ -1,11 +1,10 @@
 // Tests questions in the built page in Chromium: on Home, in the palette and in the terminal, with an answer and its
 // example.
-import { expect, test } from 'vitest';
+import { expect } from '@playwright/test';
 import type { PageTab } from '../../test/web-app/driver.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { test } from '../../test/web-app/page-tests.ts';
 import { audit, goTo, untilAddress } from '../../test/web-app/window.ts';
 
-const { openPage, site } = usePage();
 const EXAMPLE = '#/example/answer/port-vs-targetport/1';
 const ANSWER = '#/manual/answers/port-vs-targetport';
 
@@ -14,42 +13,43 @@ async function look(tab: PageTab, state: string): Promise<void> {
   await audit(tab, state);
 }
 
-test(
-  'a question on Home leads to an answer, whose example survives a reload and notes no progress',
-  needsPage,
-  async () => {
-    const tab = await openPage('#/ask', { serviceWorkers: 'block', viewport: { width: 1280, height: 720 } });
-    const { page, home, lesson } = tab;
-    await home.getByRole('heading', { name: 'What went wrong?' }).waitFor();
-    await look(tab, 'list');
-    await home.getByRole('searchbox').fill('best pizza in Naples');
-    await home.getByText('Nothing fits').waitFor();
-    await home.getByRole('searchbox').fill('port vs targetPort');
-    await home.getByRole('listitem').first().waitFor();
-    await look(tab, 'hits');
-    await home.getByRole('listitem').getByRole('link').first().click();
-    const showMe = page.frameLocator('iframe[title=Manual]').getByRole('button', { name: 'Show me' });
-    await showMe.waitFor();
-    await look(tab, 'answer');
-    await showMe.click();
-    await tab.press('Run kubectl exec');
-    await tab.untilTerminalShows('Failed to connect');
-    await look(tab, 'example');
-    await untilAddress(tab, EXAMPLE);
-    await page.reload();
-    await tab.press('Change and apply it for me');
-    await lesson.getByText('The client still calls port 80').waitFor();
-    await look(tab, 'changed');
-    await tab.type('kubelab help apply vs create | head -3');
-    await tab.untilTerminalShows('Answer: kubectl apply');
-    await page.getByRole('link', { name: 'Home' }).click();
-    await home.getByText('See what Kubernetes').waitFor();
-    expect(tab.errors).toEqual([]);
-  },
-);
+test('a question on Home leads to an answer, whose example survives a reload and notes no progress', async ({
+  openPage,
+}) => {
+  const tab = await openPage('#/ask', { serviceWorkers: 'block', viewport: { width: 1280, height: 720 } });
+  const { page, home, lesson } = tab;
+  await home.getByRole('heading', { name: 'What went wrong?' }).waitFor();
+  await look(tab, 'list');
+  await home.getByRole('searchbox').fill('best pizza in Naples');
+  await home.getByText('Nothing fits').waitFor();
+  await home.getByRole('searchbox').fill('port vs targetPort');
+  await home.getByRole('listitem').first().waitFor();
+  await look(tab, 'hits');
+  await home.getByRole('listitem').getByRole('link').first().click();
+  const showMe = page.frameLocator('iframe[title=Manual]').getByRole('button', { name: 'Show me' });
+  await showMe.waitFor();
+  await look(tab, 'answer');
+  await showMe.click();
+  await tab.press('Run kubectl exec');
+  await tab.untilTerminalShows('Failed to connect');
+  await look(tab, 'example');
+  await untilAddress(tab, EXAMPLE);
+  await page.reload();
+  await tab.press('Change and apply it for me');
+  await lesson.getByText('The client still calls port 80').waitFor();
+  await look(tab, 'changed');
+  await tab.type('kubelab help apply vs create | head -3');
+  await tab.untilTerminalShows('Answer: kubectl apply');
+  await page.getByRole('link', { name: 'Home' }).click();
+  await home.getByText('See what Kubernetes').waitFor();
+  expect(tab.errors).toEqual([]);
+});
 
-test('in the single file, a card, a hover, the terminal and the palette lead to answers', needsPage, async () => {
-  const tab = await openPage((await site()).singleFileUrl + EXAMPLE, {
+test('in the single file, a card, a hover, the terminal and the palette lead to answers', async ({
+  openPage,
+  site,
+}) => {
+  const tab = await openPage(site.singleFileUrl + EXAMPLE, {
     colorScheme: 'dark',
     viewport: { width: 1280, height: 720 },
   });
@@ -81,7 +81,7 @@ test('in the single file, a card, a hover, the terminal and the palette lead to 
   expect(tab.errors).toEqual([]);
 });
 
-test('the manual asks before its lesson replaces an unfinished one', needsPage, async () => {
+test('the manual asks before its lesson replaces an unfinished one', async ({ openPage }) => {
   const tab = await openPage('#/lesson/what-a-cluster-is', { serviceWorkers: 'block' });
   const { page } = tab;
   const toLesson = page.frameLocator('iframe[title=Manual]').getByRole('button', { name: 'Services' });
@@ -98,7 +98,7 @@ test('the manual asks before its lesson replaces an unfinished one', needsPage, 
   expect(tab.errors).toEqual([]);
 });
 
-test('during a mock exam, neither the terminal, the palette nor the manual gives an answer', needsPage, async () => {
+test('during a mock exam, neither the terminal, the palette nor the manual gives an answer', async ({ openPage }) => {
   const tab = await openPage(ANSWER, { serviceWorkers: 'block', viewport: { width: 1280, height: 720 } });
   const { page } = tab;
   const manual = page.frameLocator('iframe[title=Manual]');

@@ -3,14 +3,12 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { PAGE_FOLDER, PageTab, serveSite } from '../../test/web-app/driver.ts';
 import { button, downloaded } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { onTestFinished, test } from '../../test/web-app/page-tests.ts';
 import { solveLesson } from '../../test/web-app/solve-lesson.ts';
 import { audit, goTo, LESSON_1, untilAddress } from '../../test/web-app/window.ts';
-
-const { openPage, profile, site } = usePage();
 
 /** Only Home's pack loads, until the result is called. */
 async function holdPacks({ page }: PageTab): Promise<() => void> {
@@ -20,53 +18,52 @@ async function holdPacks({ page }: PageTab): Promise<() => void> {
   return release;
 }
 
-test(
-  'Home works within 400 KB for a new and a returning learner, and an early click opens its step',
-  needsPage,
-  async () => {
-    const { url, sent } = await site();
-    const tab = new PageTab(await (await profile({ reducedMotion: 'reduce', serviceWorkers: 'block' })).newPage());
-    const { page, home } = tab;
-    await page.addInitScript('StorageManager.prototype.persist = async () => !(window.hasAsked = true);');
-    let release = await holdPacks(tab);
-    await page.goto(url);
-    await home.getByRole('link', { name: /^CKAD/ }).click();
-    await untilAddress(tab, '#/paths/ckad');
-    await audit(tab, 'a path');
-    await page.goBack();
-    await home.getByRole('link', { name: 'Start lesson 1' }).click();
-    await page.getByText('Loading…').waitFor();
-    await audit(tab, 'the first visit');
-    expect(sent.reduce((sum, { bytes }) => sum + bytes.length, 0)).toBeLessThan(400_000);
-    release();
-    await tab.untilTerminalShows('what-a-cluster-is $');
-    await page.goBack();
-    await home.getByRole('heading', { level: 1 }).waitFor();
-    await page.goForward();
-    await untilAddress(tab, LESSON_1);
-    expect(await page.evaluate('window.hasAsked')).toBeUndefined();
-    await solveLesson(tab, 'walkthroughs/lessons/01-what-a-cluster-is');
-    expect((await downloaded(tab, () => button(tab, 'Save a Copy').click())).text).toContain('what-a-cluster-is');
-    expect(await page.evaluate('window.hasAsked')).toBe(true);
-    await tab.press(/^Start next/);
-    await untilAddress(tab, '#/lesson/tour');
-    await tab.untilTerminalShows('tour $');
-    await tab.type('kubectl create configmap kept');
-    await tab.untilTerminalShows('kept created');
+test('Home works within 400 KB for a new and a returning learner, and an early click opens its step', async ({
+  profile,
+  site,
+}) => {
+  const { url, sent } = site;
+  const tab = new PageTab(await (await profile({ reducedMotion: 'reduce', serviceWorkers: 'block' })).newPage());
+  const { page, home } = tab;
+  await page.addInitScript('StorageManager.prototype.persist = async () => !(window.hasAsked = true);');
+  let release = await holdPacks(tab);
+  await page.goto(url);
+  await home.getByRole('link', { name: /^CKAD/ }).click();
+  await untilAddress(tab, '#/paths/ckad');
+  await audit(tab, 'a path');
+  await page.goBack();
+  await home.getByRole('link', { name: 'Start lesson 1' }).click();
+  await page.getByText('Loading…').waitFor();
+  await audit(tab, 'the first visit');
+  expect(sent.reduce((sum, { bytes }) => sum + bytes.length, 0)).toBeLessThan(400_000);
+  release();
+  await tab.untilTerminalShows('what-a-cluster-is $');
+  await page.goBack();
+  await home.getByRole('heading', { level: 1 }).waitFor();
+  await page.goForward();
+  await untilAddress(tab, LESSON_1);
+  expect(await page.evaluate('window.hasAsked')).toBeUndefined();
+  await solveLesson(tab, 'walkthroughs/lessons/01-what-a-cluster-is');
+  expect((await downloaded(tab, () => button(tab, 'Save a Copy').click())).text).toContain('what-a-cluster-is');
+  expect(await page.evaluate('window.hasAsked')).toBe(true);
+  await tab.press(/^Start next/);
+  await untilAddress(tab, '#/lesson/tour');
+  await tab.untilTerminalShows('tour $');
+  await tab.type('kubectl create configmap kept');
+  await tab.untilTerminalShows('kept created');
 
-    await goTo(tab, 'Home');
-    release = await holdPacks(tab);
-    await page.reload();
-    await home.locator('.continue-box .button').click();
-    await audit(tab, 'a later visit');
-    release();
-    await tab.type('kubectl get configmaps -o name');
-    await tab.untilTerminalShows('configmap/kept');
-    expect(tab.errors).toEqual([]);
-  },
-);
+  await goTo(tab, 'Home');
+  release = await holdPacks(tab);
+  await page.reload();
+  await home.locator('.continue-box .button').click();
+  await audit(tab, 'a later visit');
+  release();
+  await tab.type('kubectl get configmaps -o name');
+  await tab.untilTerminalShows('configmap/kept');
+  expect(tab.errors).toEqual([]);
+});
 
-test('after an update, the newest complete release opens a new lesson without its server', needsPage, async () => {
+test('after an update, the newest complete release opens a new lesson without its server', async ({ openPage }) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-offline-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const name of ['.', 'other']) cpSync(PAGE_FOLDER, path.join(folder, name), { recursive: true });

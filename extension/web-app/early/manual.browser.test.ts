@@ -1,17 +1,16 @@
 // Tests the manual in the built page in Chromium: what it loads, its search, its addresses, and the single file on a
 // phone.
-import { expect, test } from 'vitest';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { expect } from '@playwright/test';
+import { test } from '../../test/web-app/page-tests.ts';
 import { audit, goTo, untilAddress, untilFocused } from '../../test/web-app/window.ts';
 
-const { openPage, site } = usePage();
 const FRAME = 'iframe[title=Manual]';
 
-test('loads on first use, finds a page for a question, and follows Back and Forward', needsPage, async () => {
+test('loads on first use, finds a page for a question, and follows Back and Forward', async ({ openPage, site }) => {
   const tab = await openPage('#/teach', { serviceWorkers: 'block' });
   const { page } = tab;
   const manual = page.frameLocator(FRAME);
-  const { sent } = await site();
+  const { sent } = site;
   const loaded = (part: string): number => sent.filter(({ name }) => name.includes(part)).length;
   expect(loaded('manual')).toBe(0);
   await goTo(tab, 'Manual');
@@ -39,7 +38,7 @@ test('loads on first use, finds a page for a question, and follows Back and Forw
   expect(tab.errors).toEqual([]);
 });
 
-test('the header marks the page of Home at once, also after the manual', needsPage, async () => {
+test('the header marks the page of Home at once, also after the manual', async ({ openPage }) => {
   const tab = await openPage('#/teach', { serviceWorkers: 'block' });
   const marked = tab.page.getByRole('navigation', { name: 'Main' }).locator('[aria-current]');
   for (const name of ['Paths', 'Manual', 'Teach', 'Paths']) {
@@ -48,8 +47,8 @@ test('the header marks the page of Home at once, also after the manual', needsPa
   }
 });
 
-test('works from the single file, on a phone', needsPage, async () => {
-  const address = `${(await site()).singleFileUrl}#/manual/use/troubleshooting`;
+test('works from the single file, on a phone', async ({ openPage, site }) => {
+  const address = `${site.singleFileUrl}#/manual/use/troubleshooting`;
   const tab = await openPage(address, { viewport: { width: 360, height: 740 }, colorScheme: 'dark' });
   const manual = tab.page.frameLocator(FRAME);
   await manual.getByRole('heading', { name: 'Troubleshooting' }).waitFor();

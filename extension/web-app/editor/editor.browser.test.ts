@@ -1,12 +1,11 @@
 // Tests the page's editor in Chromium, with the extension's real providers.
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { axeFindings } from '../../test/drive/lesson.ts';
 import type { PageTab } from '../../test/web-app/driver.ts';
 import { answer, button, openText, ready, runCommand, upload } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { test } from '../../test/web-app/page-tests.ts';
 
-const { openPage } = usePage();
 const withTypo = readFileSync(new URL('../../../walkthroughs/samples/deployment.yaml', import.meta.url), 'utf8');
 const paint = (colour: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: paint\ndata:\n  colour: ${colour}\n`;
@@ -19,7 +18,7 @@ async function expectAccessible({ page }: PageTab): Promise<void> {
   }
 }
 
-test('underlines, fixes, explains, completes and applies by keyboard', needsPage, async () => {
+test('underlines, fixes, explains, completes and applies by keyboard', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground'));
   const { keyboard } = tab.page;
   await openText(tab, 'typo.yaml', withTypo.replaceAll('\n', '\r\n'));
@@ -58,52 +57,50 @@ test('underlines, fixes, explains, completes and applies by keyboard', needsPage
   expect(tab.errors).toEqual([]);
 });
 
-test(
-  'finds and renames a Secret in a closed file, edits its value, and saves it from the cluster',
-  needsPage,
-  async () => {
-    const tab = await ready(openPage('#/playground'));
-    const { keyboard } = tab.page;
-    const pod =
-      'spec:\n  containers:\n    - name: a\n      image: nginx\n      envFrom:\n        - secretRef:\n            name: login\n';
-    await upload(tab, { 'reader.yaml': `apiVersion: v1\nkind: Pod\nmetadata:\n  name: reader\n${pod}` });
-    await openText(
-      tab,
-      'login.yaml',
-      `${paint('red')}---\napiVersion: v1\nkind: Secret\nmetadata:\n  name: login\ndata:\n  password: eA==\n`,
-    );
-    const rows = tab.page.locator('dialog[open]').getByRole('option');
-    await tab.editor.press('ControlOrMeta+Shift+O');
-    await expect.poll(() => rows.allInnerTexts()).toEqual(['ConfigMap paint', 'Secret login']);
-    await answer(tab, 'Secret');
-    await runCommand(tab, 'Edit Secret as Text');
-    await rows.filter({ hasText: 'password' }).click();
-    await tab.page.getByText('The value of password').waitFor();
-    await answer(tab, 'tulip');
-    await rows.filter({ hasText: '5 characters' }).waitFor();
-    await keyboard.press('Escape');
-    expect(await tab.editorText()).toContain('password: dHVsaXA=');
-    await tab.editor.getByText('name: login').click();
-    await keyboard.press('End');
-    await keyboard.press('F2');
-    await answer(tab, 'account');
-    await expect.poll(() => tab.editorText()).toContain('name: account');
-    await keyboard.press('ControlOrMeta+Enter');
-    await tab.editor.getByText('name: account').click();
-    await keyboard.press('End');
-    await keyboard.press('Shift+F12');
-    await rows.filter({ hasText: 'reader.yaml:11' }).click();
-    await expect.poll(() => tab.editorText()).toMatch(/kind: Pod[^]*name: account/);
-    await runCommand(tab, 'Save as Manifest');
-    await rows.filter({ hasText: 'paint' }).click();
-    await tab.page.getByText('The name of the new file.').waitFor();
-    await keyboard.press('Enter');
-    await tab.page.getByRole('textbox', { name: 'Text of paint-configmap.yaml' }).waitFor();
-    expect(tab.errors).toEqual([]);
-  },
-);
+test('finds and renames a Secret in a closed file, edits its value, and saves it from the cluster', async ({
+  openPage,
+}) => {
+  const tab = await ready(openPage('#/playground'));
+  const { keyboard } = tab.page;
+  const pod =
+    'spec:\n  containers:\n    - name: a\n      image: nginx\n      envFrom:\n        - secretRef:\n            name: login\n';
+  await upload(tab, { 'reader.yaml': `apiVersion: v1\nkind: Pod\nmetadata:\n  name: reader\n${pod}` });
+  await openText(
+    tab,
+    'login.yaml',
+    `${paint('red')}---\napiVersion: v1\nkind: Secret\nmetadata:\n  name: login\ndata:\n  password: eA==\n`,
+  );
+  const rows = tab.page.locator('dialog[open]').getByRole('option');
+  await tab.editor.press('ControlOrMeta+Shift+O');
+  await expect.poll(() => rows.allInnerTexts()).toEqual(['ConfigMap paint', 'Secret login']);
+  await answer(tab, 'Secret');
+  await runCommand(tab, 'Edit Secret as Text');
+  await rows.filter({ hasText: 'password' }).click();
+  await tab.page.getByText('The value of password').waitFor();
+  await answer(tab, 'tulip');
+  await rows.filter({ hasText: '5 characters' }).waitFor();
+  await keyboard.press('Escape');
+  expect(await tab.editorText()).toContain('password: dHVsaXA=');
+  await tab.editor.getByText('name: login').click();
+  await keyboard.press('End');
+  await keyboard.press('F2');
+  await answer(tab, 'account');
+  await expect.poll(() => tab.editorText()).toContain('name: account');
+  await keyboard.press('ControlOrMeta+Enter');
+  await tab.editor.getByText('name: account').click();
+  await keyboard.press('End');
+  await keyboard.press('Shift+F12');
+  await rows.filter({ hasText: 'reader.yaml:11' }).click();
+  await expect.poll(() => tab.editorText()).toMatch(/kind: Pod[^]*name: account/);
+  await runCommand(tab, 'Save as Manifest');
+  await rows.filter({ hasText: 'paint' }).click();
+  await tab.page.getByText('The name of the new file.').waitFor();
+  await keyboard.press('Enter');
+  await tab.page.getByRole('textbox', { name: 'Text of paint-configmap.yaml' }).waitFor();
+  expect(tab.errors).toEqual([]);
+});
 
-test('inserts a whole object with linked names, and renames its label', needsPage, async () => {
+test('inserts a whole object with linked names, and renames its label', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground'));
   await openText(tab, 'empty.yaml', '');
   await tab.page.keyboard.type('Deploym');
@@ -117,7 +114,7 @@ test('inserts a whole object with linked names, and renames its label', needsPag
   await expect.poll(async () => (await tab.editorText()).match(/app: \w+/g)).toEqual(['app: store', 'app: store']);
 });
 
-test('shows differences read-only, and edits objects of the cluster', needsPage, async () => {
+test('shows differences read-only, and edits objects of the cluster', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground'));
   const expectColour = async (colour: string): Promise<void> => {
     await tab.type("kubectl get cm paint -o jsonpath='it is {.data.colour}'");
@@ -160,7 +157,7 @@ test('shows differences read-only, and edits objects of the cluster', needsPage,
   expect(tab.errors).toEqual([]);
 });
 
-test('shows the line that a task is about in a small window, also after a reload', needsPage, async () => {
+test('shows the line that a task is about in a small window, also after a reload', async ({ openPage }) => {
   const tab = await openPage('#/lesson/services', { viewport: { width: 1024, height: 768 } });
   for (const task of [1, 2, 3, 4]) {
     await tab.lesson.locator('main[aria-busy=false]').getByText(`Task ${task} of`).waitFor();
@@ -180,7 +177,7 @@ test('shows the line that a task is about in a small window, also after a reload
   await expect.poll(isInView).toBe(true);
 });
 
-test('shows help for the field under the mouse, but not for the CodeLens above it', needsPage, async () => {
+test('shows help for the field under the mouse, but not for the CodeLens above it', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground'));
   await openText(tab, 'typo.yaml', withTypo);
   const help = tab.pane.locator('.cm-tooltip-hover');

@@ -1,5 +1,5 @@
 // Tests the tab Files in Chromium.
-import { expect, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { axeFindings } from '../../test/drive/lesson.ts';
 import {
   answer,
@@ -12,11 +12,9 @@ import {
   ready,
   upload,
 } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { test } from '../../test/web-app/page-tests.ts';
 
-const { openPage } = usePage();
-
-test('creates, renames and deletes files that the terminal sees too, and adds a sample', needsPage, async () => {
+test('creates, renames and deletes files that the terminal sees too, and adds a sample', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground'));
   const dialog = tab.page.locator('dialog');
   await button(tab, 'New file').click();
@@ -55,7 +53,7 @@ test('creates, renames and deletes files that the terminal sees too, and adds a 
   expect(tab.errors).toEqual([]);
 });
 
-test('uploads and downloads files with their line ends, and replaces none without asking', needsPage, async () => {
+test('uploads and downloads files with their line ends, and replaces none without asking', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground'));
   await openText(tab, 'windows.yaml', 'a: 1\r\nb: ä\r\n');
   await tab.editor.press('ControlOrMeta+End');
@@ -78,7 +76,7 @@ test('uploads and downloads files with their line ends, and replaces none withou
   expect(await fileNames(tab)).toEqual(['first-app.yaml', 'latin.yaml', 'windows.yaml']);
 });
 
-test('opens, applies and shares a manifest that PowerShell has written in UTF-16', needsPage, async () => {
+test('opens, applies and shares a manifest that PowerShell has written in UTF-16', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground'));
   const text = '\ufeffapiVersion: v1\r\nkind: ConfigMap\r\nmetadata: { name: words }\r\ndata: { a: Grüße }\r\n';
   await upload(tab, { 'words.yaml': Buffer.from(text, 'utf16le') });
@@ -91,29 +89,25 @@ test('opens, applies and shares a manifest that PowerShell has written in UTF-16
   expect(await tab.page.locator('dialog details', { hasText: 'Files' }).textContent()).toContain('words.yaml');
 });
 
-test(
-  'keeps the name of the shown file in view among many open files, and starts their row with a whole name',
-  needsPage,
-  async () => {
-    const tab = await ready(openPage('#/playground'));
-    for (const number of [1, 2, 3, 4, 5]) await openText(tab, `a-manifest-with-a-long-name-${number}.yaml`, '');
-    const endOf = (selector: string) =>
-      tab.pane.locator(selector).evaluate((element) => element.getBoundingClientRect().right);
+test('keeps the name of the shown file in view among many open files, and starts their row with a whole name', async ({
+  openPage,
+}) => {
+  const tab = await ready(openPage('#/playground'));
+  for (const number of [1, 2, 3, 4, 5]) await openText(tab, `a-manifest-with-a-long-name-${number}.yaml`, '');
+  const endOf = (selector: string) =>
+    tab.pane.locator(selector).evaluate((element) => element.getBoundingClientRect().right);
+  await expect.poll(async () => (await endOf('[aria-current=true]')) - (await endOf('.editor-names'))).toBeLessThan(1);
+  for (const name of ['service.yml', 'web.yaml']) await openText(tab, name, '');
+  const cutPx = () =>
+    tab.pane.locator('.editor-names').evaluate((row) => {
+      const { left } = row.getBoundingClientRect();
+      return Math.min(...[...row.children].map((name) => Math.abs(name.getBoundingClientRect().left - left)));
+    });
+  for (const width of [1366, 1024]) {
+    await tab.page.setViewportSize({ width, height: 768 });
     await expect
       .poll(async () => (await endOf('[aria-current=true]')) - (await endOf('.editor-names')))
       .toBeLessThan(1);
-    for (const name of ['service.yml', 'web.yaml']) await openText(tab, name, '');
-    const cutPx = () =>
-      tab.pane.locator('.editor-names').evaluate((row) => {
-        const { left } = row.getBoundingClientRect();
-        return Math.min(...[...row.children].map((name) => Math.abs(name.getBoundingClientRect().left - left)));
-      });
-    for (const width of [1366, 1024]) {
-      await tab.page.setViewportSize({ width, height: 768 });
-      await expect
-        .poll(async () => (await endOf('[aria-current=true]')) - (await endOf('.editor-names')))
-        .toBeLessThan(1);
-      await expect.poll(cutPx).toBeLessThan(1);
-    }
-  },
-);
+    await expect.poll(cutPx).toBeLessThan(1);
+  }
+});

@@ -1,12 +1,10 @@
 // Uses the page in Chromium without a pointer, and checks each state with axe.
-import { expect, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { answer, runCommand } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { test } from '../../test/web-app/page-tests.ts';
 import { audit, tabTo, untilFocused } from '../../test/web-app/window.ts';
 
-const { openPage } = usePage();
-
-test('the keyboard starts lesson 1 from Home, and reaches every area and leaves it', needsPage, async () => {
+test('the keyboard starts lesson 1 from Home, and reaches every area and leaves it', async ({ openPage }) => {
   const tab = await openPage('', { colorScheme: 'dark' });
   const { page, lesson, home } = tab;
   const press = async (key: string, area?: string): Promise<void> => {
@@ -54,7 +52,7 @@ test('the keyboard starts lesson 1 from Home, and reaches every area and leaves 
   expect(tab.errors).toEqual([]);
 });
 
-test('the tree, its menu, the debugger and the settings work by keyboard', needsPage, async () => {
+test('the tree, its menu, the debugger and the settings work by keyboard', async ({ openPage }) => {
   const tab = await openPage('#/playground');
   const { page } = tab;
   const press = async (...keys: string[]): Promise<void> => {

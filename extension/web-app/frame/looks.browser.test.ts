@@ -1,9 +1,7 @@
 // Checks the page in Chromium at the sizes from a phone to a projector and in all colours, with axe.
-import { expect, test } from 'vitest';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { expect } from '@playwright/test';
+import { test } from '../../test/web-app/page-tests.ts';
 import { audit } from '../../test/web-app/window.ts';
-
-const { openPage } = usePage();
 
 const screens = [
   { width: 1366, height: 768, colorScheme: 'light', forcedColors: 'none', theme: 'vscode-light' },
@@ -11,7 +9,7 @@ const screens = [
   { width: 1024, height: 768, colorScheme: 'dark', forcedColors: 'none', theme: 'vscode-dark' },
 ] as const;
 
-test('the areas fill each screen, and follow the colours of the system or the switch', needsPage, async () => {
+test('the areas fill each screen, and follow the colours of the system or the switch', async ({ openPage }) => {
   const tab = await openPage('#/lesson/services', { reducedMotion: 'reduce' });
   const { page, lesson, cluster } = tab;
   const untilTheme = (theme: string) =>
@@ -60,7 +58,7 @@ test('the areas fill each screen, and follow the colours of the system or the sw
   expect(tab.errors).toEqual([]);
 });
 
-test('a tablet shows the goal and then Next task without scrolling', needsPage, async () => {
+test('a tablet shows the goal and then Next task without scrolling', async ({ openPage }) => {
   const tab = await openPage('#/lesson/services', { viewport: { width: 1024, height: 768 } });
   const overhang = (text: string) =>
     tab.lesson
@@ -73,7 +71,7 @@ test('a tablet shows the goal and then Next task without scrolling', needsPage, 
   expect(await overhang('Next task')).toBeLessThan(0);
 });
 
-test('forced colours mark the buttons above a manifest, and the chosen completion', needsPage, async () => {
+test('forced colours mark the buttons above a manifest, and the chosen completion', async ({ openPage }) => {
   const tab = await openPage('#/playground', { forcedColors: 'active' });
   const styleOf = (selector: string, name: string) =>
     tab.page
@@ -86,7 +84,7 @@ test('forced colours mark the buttons above a manifest, and the chosen completio
   expect(await styleOf('.cm-tooltip-autocomplete [aria-selected]', 'outline-style')).toBe('solid');
 });
 
-test('the tab YAML draws the file of a lesson as the learner types', needsPage, async () => {
+test('the tab YAML draws the file of a lesson as the learner types', async ({ openPage }) => {
   const tab = await openPage('#/lesson/yaml', { viewport: { width: 1280, height: 720 } });
   const { page, cluster } = tab;
   const picture = cluster.getByRole('region', { name: 'The structure of web.yaml' });

@@ -1,16 +1,15 @@
 // Goes between lessons, the playground and a mock exam in Chromium, with reloads.
-import { expect, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { scoreOf } from '../../../lab-cluster/index.ts';
 import { drawnSitting, quickestTasks } from '../../test/drive/exam.ts';
 import { runCommand } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { test } from '../../test/web-app/page-tests.ts';
 import { audit, goTo, LESSON_1, untilAddress } from '../../test/web-app/window.ts';
 import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 
-const { openPage } = usePage();
 const MARKUP = '<img src=x class=injected>';
 
-test('a lesson and the playground keep their state, and the texts of users stay text', needsPage, async () => {
+test('a lesson and the playground keep their state, and the texts of users stay text', async ({ openPage }) => {
   const tab = await openPage(`#/lesson/${MARKUP}`);
   const { page } = tab;
   await tab.home.getByText('This course has nothing at').waitFor();
@@ -54,7 +53,7 @@ test('a lesson and the playground keep their state, and the texts of users stay 
   expect(tab.errors).toEqual([]);
 });
 
-test('a mock exam runs from its start to its grade, which a reload keeps', needsPage, async () => {
+test('a mock exam runs from its start to its grade, which a reload keeps', async ({ openPage }) => {
   const sitting = drawnSitting('CKAD', 1);
   const [solved = 0] = quickestTasks(sitting);
   const tab = await openPage('#/playground', { colorScheme: 'dark' });

@@ -1,11 +1,9 @@
 // Misses a drill in Chromium, and follows its review to a copy of the cluster and to a new attempt.
-import { expect, test } from 'vitest';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { expect } from '@playwright/test';
+import { test } from '../../test/web-app/page-tests.ts';
 import { audit } from '../../test/web-app/window.ts';
 
-const { openPage } = usePage();
-
-test('a review marks the wrong command, and opens the cluster before it', needsPage, async () => {
+test('a review marks the wrong command, and opens the cluster before it', async ({ openPage }) => {
   const tab = await openPage('#/drill/api-refuses');
   await tab.type('kubectl get service api');
   await tab.untilTerminalShows('ClusterIP');

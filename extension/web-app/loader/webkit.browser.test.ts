@@ -1,8 +1,8 @@
 // Tests the built web app in WebKit, the engine of Safari. In a page from the disk, its workers may do less than those
 // of other browsers.
-import { onTestFinished, test } from 'vitest';
 import { serveSite } from '../../test/web-app/driver.ts';
-import { ENTER, F1, needsWebKit, openWebKit } from '../../test/web-app/webkit.ts';
+import { onTestFinished, test } from '../../test/web-app/page-tests.ts';
+import { ENTER, F1, openWebKit, skipWithoutWebKit } from '../../test/web-app/webkit.ts';
 
 const inLesson = (css: string, text = '') => ({
   frame: 'iframe[data-view="kubelab.lesson"]',
@@ -10,28 +10,32 @@ const inLesson = (css: string, text = '') => ({
   text,
 });
 
-test.each(['server', 'disk'])('lesson 1 passes in WebKit, with the page from a %s', needsWebKit, async (source) => {
-  const site = await serveSite();
-  onTestFinished(() => site.close());
-  const tab = await openWebKit(
-    source === 'disk' ? site.singleFileUrl : site.url,
-    `out/screenshots/webkit/${source}.png`,
-  );
-  await tab.click({ frame: 'iframe[data-view="kubelab.home"]', css: 'a.button', text: 'Start lesson 1' });
-  await tab.until({ css: '.xterm-rows', text: '$' });
-  // `explain` loads the worker's only JSON file.
-  await tab.type({ css: '.xterm textarea' }, `kubectl get nodes; kubectl explain pod.spec.hostname${ENTER}`);
-  await tab.until({ css: '.xterm-rows', text: 'Specifies the hostname' });
-  await tab.click(inLesson('button', 'Next task'));
-  await tab.click(inLesson('button[aria-label^="Run kubectl create"]'));
-  await tab.click(inLesson('button', 'Next task'));
-  await tab.click(inLesson('label', 'All six run'));
-  await tab.click(inLesson('button', 'Submit answer'));
-  await tab.click(inLesson('button[aria-label^="Run kubectl scale"]:enabled'));
-  await tab.until(inLesson('.banner.passed'));
-});
+for (const source of ['server', 'disk']) {
+  test(`lesson 1 passes in WebKit, with the page from a ${source}`, async () => {
+    skipWithoutWebKit();
+    const site = await serveSite();
+    onTestFinished(() => site.close());
+    const tab = await openWebKit(
+      source === 'disk' ? site.singleFileUrl : site.url,
+      `out/screenshots/webkit/${source}.png`,
+    );
+    await tab.click({ frame: 'iframe[data-view="kubelab.home"]', css: 'a.button', text: 'Start lesson 1' });
+    await tab.until({ css: '.xterm-rows', text: '$' });
+    // `explain` loads the worker's only JSON file.
+    await tab.type({ css: '.xterm textarea' }, `kubectl get nodes; kubectl explain pod.spec.hostname${ENTER}`);
+    await tab.until({ css: '.xterm-rows', text: 'Specifies the hostname' });
+    await tab.click(inLesson('button', 'Next task'));
+    await tab.click(inLesson('button[aria-label^="Run kubectl create"]'));
+    await tab.click(inLesson('button', 'Next task'));
+    await tab.click(inLesson('label', 'All six run'));
+    await tab.click(inLesson('button', 'Submit answer'));
+    await tab.click(inLesson('button[aria-label^="Run kubectl scale"]:enabled'));
+    await tab.until(inLesson('.banner.passed'));
+  });
+}
 
-test('the page from a disk saves a session in WebKit, and opens it again', needsWebKit, async () => {
+test('the page from a disk saves a session in WebKit, and opens it again', async () => {
+  skipWithoutWebKit();
   const site = await serveSite();
   onTestFinished(() => site.close());
   const tab = await openWebKit(`${site.singleFileUrl}#/playground`, 'out/screenshots/webkit/session.png');

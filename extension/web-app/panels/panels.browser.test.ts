@@ -3,20 +3,21 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { axeFindings } from '../../test/drive/lesson.ts';
 import { openText, ready } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { onTestFinished, test } from '../../test/web-app/page-tests.ts';
 
-const { openPage, site } = usePage();
-
-test('a lesson with its forms, both pictures, a rehearsal and an exam open in a sandbox', needsPage, async () => {
+test('a lesson with its forms, both pictures, a rehearsal and an exam open in a sandbox', async ({
+  openPage,
+  site,
+}) => {
   const folder = await mkdtemp(path.join(tmpdir(), 'kubelab-article-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const article = path.join(folder, 'article.html');
   await writeFile(
     article,
-    `<iframe sandbox="allow-scripts" width="1340" height="740" src="${(await site()).singleFileUrl}#/lesson/first-pod"></iframe>`,
+    `<iframe sandbox="allow-scripts" width="1340" height="740" src="${site.singleFileUrl}#/lesson/first-pod"></iframe>`,
   );
   const tab = await openPage(pathToFileURL(article).href, { reducedMotion: 'no-preference' });
   const page = tab.page.frameLocator('iframe');
@@ -60,7 +61,9 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
   expect(tab.errors).toEqual([]);
 });
 
-test('the card of a request cuts no long button, and the tree says "now" once beside the past', needsPage, async () => {
+test('the card of a request cuts no long button, and the tree says "now" once beside the past', async ({
+  openPage,
+}) => {
   const tab = await ready(openPage('#/playground'));
   const name = 'product-catalog-of-the-whole-shop';
   await tab.type(

@@ -1,15 +1,14 @@
 // Tests that the links of random sessions open in the page to the state that was shared. `npm run tool -- links` tries
 // 100.
-import { expect, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { createRng } from '../../../lab-cluster/base/sim/rng.ts';
 import { readSession } from '../../../lab-cluster/cluster/time/session-format.ts';
 import { readLink } from '../../../lab-cluster/features/links/link-text.ts';
 import { recordSession } from '../../../lab-cluster/testing/sessions/random-session.ts';
 import { button } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { test } from '../../test/web-app/page-tests.ts';
 import { sampleSeeds } from '../../../lab-cluster/testing/slice.ts';
 
-const { openPage, profile } = usePage();
 const count = process.env['KUBELAB_LINKS'];
 const seeds =
   count === undefined ? sampleSeeds('links', 1) : Array.from({ length: Number(count) }, (_, index) => index + 1);
@@ -30,7 +29,10 @@ function stateOf(session: string): unknown {
 }
 
 for (const seed of seeds) {
-  test(`the link of session ${seed} opens with its hash, instant, objects, files and commands`, needsPage, async () => {
+  test(`the link of session ${seed} opens with its hash, instant, objects, files and commands`, async ({
+    openPage,
+    profile,
+  }) => {
     const { lab } = await recordSession(seed);
     const rng = createRng(seed, 'link');
     const names = Array.from({ length: rng.below(5) }, () => `${'ä b/'.repeat(rng.below(3))}${rng.suffix(6)}.yaml`);

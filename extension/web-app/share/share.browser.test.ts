@@ -1,5 +1,5 @@
 // Tests links in the page in Chromium: Share, a reader with saved work, the embedded form, and hostile links.
-import { expect, onTestFinished, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { readLink } from '../../../lab-cluster/features/links/link-text.ts';
 import {
   linksThatDoNotRun,
@@ -22,11 +22,10 @@ import {
   runCommand,
   upload,
 } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { onTestFinished, test } from '../../test/web-app/page-tests.ts';
 import { LESSON_1, untilAddress } from '../../test/web-app/window.ts';
 import { embedSnippet } from '../embed/embedded.ts';
 
-const { openPage, site } = usePage();
 const small = linkWith({
   options: { workers: 1 },
   files: { 'theirs.yaml': '' },
@@ -40,7 +39,7 @@ async function expectObject(tab: PageTab, name: string): Promise<void> {
   await tab.untilTerminalShows(`found ${name.split('/')[1]}`);
 }
 
-test('Share warns of a Secret, and its file opens the cluster', needsPage, async () => {
+test('Share warns of a Secret, and its file opens the cluster', async ({ openPage, site }) => {
   const tab = await ready(openPage('#/playground', { colorScheme: 'dark' }));
   await tab.apply();
   await tab.type('kubectl create secret generic db; kubectl wait --for=condition=Available deploy --all');
@@ -53,7 +52,7 @@ test('Share warns of a Secret, and its file opens the cluster', needsPage, async
   await shoot(tab, 'share');
   expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
   const { name, text } = await downloaded(tab, () => button(tab, 'Save as file').click());
-  expect(text).toContain(`${(await site()).url}#link=`);
+  expect(text).toContain(`${site.url}#link=`);
   expect(readLink(text).commands).toEqual([
     'kubectl apply -f first-app.yaml',
     expect.stringContaining('create secret'),
@@ -90,7 +89,7 @@ test('Share warns of a Secret, and its file opens the cluster', needsPage, async
   expect(tab.errors).toEqual([]);
 });
 
-test('a lesson outlasts bad links, and comes back after a link that has survived a reload', needsPage, async () => {
+test('a lesson outlasts bad links, and comes back after a link that has survived a reload', async ({ openPage }) => {
   const tab = await openPage(LESSON_1);
   await tab.type('kubectl create configmap mine');
   await tab.untilTerminalShows('mine created');
@@ -125,8 +124,8 @@ test('a lesson outlasts bad links, and comes back after a link that has survived
   expect(tab.errors).toEqual([]);
 });
 
-test('an embedded link loads nothing before the click, and stores nothing', needsPage, async () => {
-  const { url, sent } = await site();
+test('an embedded link loads nothing before the click, and stores nothing', async ({ openPage, site }) => {
+  const { url, sent } = site;
   const article = await serveSite(() => `<body style="width: 800px">${embedSnippet(url, small)}`);
   onTestFinished(article.close);
   sent.length = 0;
@@ -154,7 +153,7 @@ test('an embedded link loads nothing before the click, and stores nothing', need
   expect([await stored, await frame.locator('.message').count(), tab.errors]).toEqual([[[], 0, 0], 1, []]);
 });
 
-test('markup in names, labels, images, logs, files and commands stays text', needsPage, async () => {
+test('markup in names, labels, images, logs, files and commands stays text', async ({ openPage }) => {
   const markup = `"'><img data-planted src=x onerror=alert(1)>[a](command:kubelab.reset)`;
   const author = await TypedLab.start({ workers: 1, historyMegabytes: 0 });
   author.type(`kubectl create namespace qqq; kubectl create deployment qqq --image=nginx:1.27; kubectl expose deployment qqq --port=80

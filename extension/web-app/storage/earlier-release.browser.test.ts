@@ -1,7 +1,7 @@
 // Tests in Chromium that the web app continues with everything that earlier releases left in the browser's storage.
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Page } from 'playwright-core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { browserStorage, fillStorage, samplePath } from '../../../lab-cluster/testing/sessions/earlier-release.node.ts';
 import { openChromiumProfile } from '../../../scripts/lib/chromium.mjs';
 import { type Desk, Learner, type Model } from '../../test/life/learner.ts';
@@ -10,10 +10,8 @@ import { testProfile } from '../../test/life/test-profile.ts';
 import { playwrightBrowser, WebProfile } from '../../test/life/web-profile.ts';
 import { PageTab } from '../../test/web-app/driver.ts';
 import { downloaded, message, ready, runCommand, upload } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { onTestFinished, test } from '../../test/web-app/page-tests.ts';
 import { goTo } from '../../test/web-app/window.ts';
-
-const { openPage, profile, site } = usePage();
 
 async function fillProfile(
   context: BrowserContext,
@@ -33,10 +31,8 @@ async function continueWithHistory(tab: PageTab, bookmark: string): Promise<void
   expect(await message(tab, `continues from “${bookmark}”`).innerText()).not.toMatch(/stored state|Missing/);
 }
 
-test.for(['0.9.0', '0.39.0'])(
-  'all that %s stored opens: progress, a running exam, hand-ins and bookmarks',
-  needsPage,
-  async (release) => {
+for (const release of ['0.9.0', '0.39.0']) {
+  test(`all that ${release} stored opens: progress, a running exam, hand-ins and bookmarks`, async () => {
     // The parts of the long life made this sample, and `model` is what they expected then.
     const sample = browserStorage(release) as ReturnType<typeof browserStorage> & { model: Model; leftLesson: Desk };
     const { folder, url } = await testProfile();
@@ -58,11 +54,15 @@ test.for(['0.9.0', '0.39.0'])(
     const tab = new PageTab(context.pages()[0] as Page);
     await continueWithHistory(tab, 'between');
     expect(await learner.run('kubectl get configmaps -o name | grep note')).toEqual(['configmap/note-100']);
-  },
-);
+  });
+}
 
-test('a running exam, the playground with its bookmark, and a lesson continue after an update', needsPage, async () => {
-  await fillProfile(await profile(), (await site()).url, browserStorage());
+test('a running exam, the playground with its bookmark, and a lesson continue after an update', async ({
+  openPage,
+  profile,
+  site,
+}) => {
+  await fillProfile(await profile(), site.url, browserStorage());
   const tab = await openPage();
   const exam = tab.page.frameLocator('iframe[data-view="kubelab.exam"]');
   await tab.untilTerminalShows('task-1 ');
@@ -88,7 +88,7 @@ test('a running exam, the playground with its bookmark, and a lesson continue af
   expect(tab.errors).toEqual([]);
 });
 
-test('a session from over a year ago opens as a working cluster, and can be saved again', needsPage, async () => {
+test('a session from over a year ago opens as a working cluster, and can be saved again', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground', { reducedMotion: 'reduce' }));
   await upload(tab, { 'old.kubelab': readFileSync(samplePath('old-certificates.kubelab')) }, () =>
     runCommand(tab, 'Open a Session File'),

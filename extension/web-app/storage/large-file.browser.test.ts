@@ -1,10 +1,9 @@
 // Tests a reload in an ordinary profile, where a browser keeps large values in files of their own.
-import { test } from 'vitest';
 import { emptyModel, Learner } from '../../test/life/learner.ts';
 import { testProfile } from '../../test/life/test-profile.ts';
-import { needsPage } from '../../test/web-app/page-tests.ts';
+import { test } from '../../test/web-app/page-tests.ts';
 
-test('a large file hides no other work after a reload', needsPage, async () => {
+test('a large file hides no other work after a reload', async () => {
   const { profile } = await testProfile(process.env['KUBELAB_BROWSER']);
   const learner = new Learner(await profile.openWindow(), emptyModel('workspace'));
   await learner.openPlayground();

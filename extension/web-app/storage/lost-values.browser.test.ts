@@ -2,17 +2,17 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { openChromiumProfile } from '../../../scripts/lib/chromium.mjs';
 import { readProgressFile } from '../../lessons/transfer/progress-file.ts';
 import { emptyModel, Learner } from '../../test/life/learner.ts';
 import { testProfile } from '../../test/life/test-profile.ts';
 import { PageTab, TIMEOUT_MS } from '../../test/web-app/driver.ts';
 import { button } from '../../test/web-app/file-steps.ts';
-import { needsPage } from '../../test/web-app/page-tests.ts';
+import { onTestFinished, test } from '../../test/web-app/page-tests.ts';
 import { audit, goTo } from '../../test/web-app/window.ts';
 
-test('a lost file and a lost cluster are named, and the other work opens and can be exported', needsPage, async () => {
+test('a lost file and a lost cluster are named, and the other work opens and can be exported', async () => {
   const { profile, folder, url } = await testProfile();
   const learner = new Learner(await profile.openWindow(), emptyModel('workspace'));
   await learner.openPlayground();

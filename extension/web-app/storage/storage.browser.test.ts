@@ -1,7 +1,7 @@
 // Tests in Chromium what the page keeps: over a reload, between two tabs, and with a full or blocked storage.
 import { randomBytes } from 'node:crypto';
 import type { Locator } from 'playwright-core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect } from '@playwright/test';
 import { openChromiumProfile } from '../../../scripts/lib/chromium.mjs';
 import { progressData, readProgress, type Records } from '../../lessons/saved-progress.ts';
 import { testProfile } from '../../test/life/test-profile.ts';
@@ -16,9 +16,8 @@ import {
   runCommand,
   upload,
 } from '../../test/web-app/file-steps.ts';
-import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
+import { onTestFinished, test } from '../../test/web-app/page-tests.ts';
 
-const { openPage, profile, site } = usePage();
 const LESSON_2 = '#/lesson/first-pod';
 
 async function exportProgress(tab: PageTab): Promise<Records> {
@@ -33,10 +32,14 @@ async function importProgress(tab: PageTab, id: string): Promise<void> {
   await message(tab, 'Loaded your progress').waitFor();
 }
 
-test('the single file keeps progress and the last keystroke over a reload, and asks no server', needsPage, async () => {
+test('the single file keeps progress and the last keystroke over a reload, and asks no server', async ({
+  openPage,
+  profile,
+  site,
+}) => {
   const asked: string[] = [];
   (await profile()).on('request', (request) => asked.push(request.url()));
-  const { singleFileUrl } = await site();
+  const { singleFileUrl } = site;
   const tab = await openPage(singleFileUrl);
   await tab.home.getByRole('link', { name: 'Start lesson 1' }).click();
   await tab.press('Run kubectl get nodes');
@@ -50,7 +53,7 @@ test('the single file keeps progress and the last keystroke over a reload, and a
   expect(tab.errors).toEqual([]);
 });
 
-test('the App, Describe and Edit tabs and a log terminal come back after a reload', needsPage, async () => {
+test('the App, Describe and Edit tabs and a log terminal come back after a reload', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground'));
   const { page } = tab;
   const answerer = page.frameLocator('iframe[title^=App]').getByText('answered by');
@@ -91,25 +94,27 @@ async function reloadWithEdit(tab: PageTab): Promise<void> {
   await expect.poll(() => tab.editorText()).toContain('colour: blue');
 }
 
-test.each([
+for (const [name, address] of [
   ['the playground', '#/playground'],
   ['a lesson', LESSON_2],
-])('an unsaved edit comes back after two reloads in %s, and only Save sends it', needsPage, async (_, address) => {
-  const tab = await ready(openPage(address));
-  await editPaint(tab);
-  await reloadWithEdit(tab);
-  await reloadWithEdit(tab);
-  await tab.type("kubectl get configmap paint -o jsonpath='before: {.data.colour}'");
-  await tab.untilTerminalShows('before: red');
-  await button(tab, 'Save').click();
-  await unsavedMark(tab).waitFor({ state: 'detached' });
-  await tab.page.reload();
-  await tab.type("kubectl get configmap paint -o jsonpath='after: {.data.colour}'");
-  await tab.untilTerminalShows('after: blue');
-  expect([await unsavedMark(tab).count(), tab.errors]).toEqual([0, []]);
-});
+] as const) {
+  test(`an unsaved edit comes back after two reloads in ${name}, and only Save sends it`, async ({ openPage }) => {
+    const tab = await ready(openPage(address));
+    await editPaint(tab);
+    await reloadWithEdit(tab);
+    await reloadWithEdit(tab);
+    await tab.type("kubectl get configmap paint -o jsonpath='before: {.data.colour}'");
+    await tab.untilTerminalShows('before: red');
+    await button(tab, 'Save').click();
+    await unsavedMark(tab).waitFor({ state: 'detached' });
+    await tab.page.reload();
+    await tab.type("kubectl get configmap paint -o jsonpath='after: {.data.colour}'");
+    await tab.untilTerminalShows('after: blue');
+    expect([await unsavedMark(tab).count(), tab.errors]).toEqual([0, []]);
+  });
+}
 
-test('a restored edit conflicts with a newer object, and both changes can be kept', needsPage, async () => {
+test('a restored edit conflicts with a newer object, and both changes can be kept', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground'));
   await editPaint(tab);
   await tab.type('kubectl label configmap paint size=large');
@@ -123,71 +128,69 @@ test('a restored edit conflicts with a newer object, and both changes can be kep
   expect(tab.errors).toEqual([]);
 });
 
-test(
-  'an unsaved edit comes back although its object is gone, and stays closed once it is discarded',
-  needsPage,
-  async () => {
-    const tab = await ready(openPage('#/playground'));
-    await editPaint(tab);
-    await tab.type('kubectl delete configmap paint');
-    await tab.untilTerminalShows('deleted');
-    await reloadWithEdit(tab);
-    await button(tab, 'Close paint.configmap.yaml').click();
-    await button(tab, 'Discard Them').click();
-    await unsavedMark(tab).waitFor({ state: 'detached' });
-    await tab.page.reload();
-    await ready(tab);
-    expect(await tab.pane.locator('.file-name').allInnerTexts()).toEqual(['first-app.yaml']);
-  },
-);
+test('an unsaved edit comes back although its object is gone, and stays closed once it is discarded', async ({
+  openPage,
+}) => {
+  const tab = await ready(openPage('#/playground'));
+  await editPaint(tab);
+  await tab.type('kubectl delete configmap paint');
+  await tab.untilTerminalShows('deleted');
+  await reloadWithEdit(tab);
+  await button(tab, 'Close paint.configmap.yaml').click();
+  await button(tab, 'Discard Them').click();
+  await unsavedMark(tab).waitFor({ state: 'detached' });
+  await tab.page.reload();
+  await ready(tab);
+  expect(await tab.pane.locator('.file-name').allInnerTexts()).toEqual(['first-app.yaml']);
+});
 
-test(
-  'two tabs see the edits of each other, and lose neither a file nor progress when they write at once',
-  needsPage,
-  async () => {
-    const first = await ready(openPage('#/playground'));
-    const second = await openPage('#/playground');
-    await second.openFile('first-app.yaml');
-    await first.replaceText('# shared');
-    await expect.poll(() => second.editorText()).toBe('# shared');
+test('two tabs see the edits of each other, and lose neither a file nor progress when they write at once', async ({
+  openPage,
+}) => {
+  const first = await ready(openPage('#/playground'));
+  const second = await openPage('#/playground');
+  await second.openFile('first-app.yaml');
+  await first.replaceText('# shared');
+  await expect.poll(() => second.editorText()).toBe('# shared');
 
-    // The second tab now writes as if the news of the first one were still on its way.
-    await first.page.evaluate('BroadcastChannel.prototype.postMessage = () => {}');
-    await first.replaceText('# first');
-    await importProgress(first, 'lessons/one');
-    await second.replaceText('# second');
-    await message(second, 'That version is now in first-app-other.yaml').waitFor();
-    await importProgress(second, 'lessons/two');
+  // The second tab now writes as if the news of the first one were still on its way.
+  await first.page.evaluate('BroadcastChannel.prototype.postMessage = () => {}');
+  await first.replaceText('# first');
+  await importProgress(first, 'lessons/one');
+  await second.replaceText('# second');
+  await message(second, 'That version is now in first-app-other.yaml').waitFor();
+  await importProgress(second, 'lessons/two');
 
-    await expect.poll(() => first.editorText()).toBe('# second');
-    await first.openFile('first-app-other.yaml');
-    expect(await first.editorText()).toBe('# first');
-    await expect
-      .poll(async () => [...(await exportProgress(first)).keys()].sort())
-      .toEqual(['lessons/one', 'lessons/two']);
-  },
-);
+  await expect.poll(() => first.editorText()).toBe('# second');
+  await first.openFile('first-app-other.yaml');
+  expect(await first.editorText()).toBe('# first');
+  await expect
+    .poll(async () => [...(await exportProgress(first)).keys()].sort())
+    .toEqual(['lessons/one', 'lessons/two']);
+});
 
-test.each([
+for (const [name, script] of [
   ['with locks', ''],
   ['without locks, as over plain HTTP', 'delete Navigator.prototype.locks'],
-])('two tabs in the same lesson keep their own files %s', needsPage, async (_, script) => {
-  await (await profile()).addInitScript(`${script};`);
-  const first = await ready(openPage(LESSON_2));
-  await first.replaceText('# mine');
-  // The first tab now answers late, as a busy one does.
-  await first.page.evaluate(`{
+] as const) {
+  test(`two tabs in the same lesson keep their own files ${name}`, async ({ openPage, profile }) => {
+    await (await profile()).addInitScript(`${script};`);
+    const first = await ready(openPage(LESSON_2));
+    await first.replaceText('# mine');
+    // The first tab now answers late, as a busy one does.
+    await first.page.evaluate(`{
     const { postMessage } = BroadcastChannel.prototype;
     BroadcastChannel.prototype.postMessage = function (data) { setTimeout(() => postMessage.call(this, data), 1000) };
   }; undefined`);
-  const second = await ready(openPage(LESSON_2));
-  expect(await second.editorText()).toContain('kind: Pod');
-  await second.replaceText('# yours');
-  await first.page.reload();
-  expect([await (await ready(first)).editorText(), await second.editorText()]).toEqual(['# mine', '# yours']);
-});
+    const second = await ready(openPage(LESSON_2));
+    expect(await second.editorText()).toContain('kind: Pod');
+    await second.replaceText('# yours');
+    await first.page.reload();
+    expect([await (await ready(first)).editorText(), await second.editorText()]).toEqual(['# mine', '# yours']);
+  });
+}
 
-test('says that the storage is blocked, and works in memory', needsPage, async () => {
+test('says that the storage is blocked, and works in memory', async ({ openPage, profile }) => {
   await (await profile()).addInitScript(
     "IDBFactory.prototype.open = () => { throw new DOMException('denied', 'SecurityError') };",
   );
@@ -200,7 +203,7 @@ test('says that the storage is blocked, and works in memory', needsPage, async (
   await tab.untilTerminalShows('kept in memory');
 });
 
-test('a deletion makes room for a change that did not fit', needsPage, async () => {
+test('a deletion makes room for a change that did not fit', async () => {
   // The other tests use private profiles. In those, Chromium 150 goes on counting a deleted value against the quota.
   const { folder, url } = await testProfile();
   const context = await openChromiumProfile(folder);
@@ -227,7 +230,7 @@ test('a deletion makes room for a change that did not fit', needsPage, async () 
   expect(await fileNames(await ready(tab))).toEqual(['first-app.yaml', 'more.bin']);
 });
 
-test('a reload keeps the view’s tab, the computer’s files and a waiting lesson', needsPage, async () => {
+test('a reload keeps the view’s tab, the computer’s files and a waiting lesson', async ({ openPage }) => {
   const tab = await openPage(LESSON_2);
   const { page } = tab;
   const switchTo = async (name: string, prompt: string): Promise<void> => {

@@ -1,17 +1,10 @@
 // Tests the Cmd keys in the frame of an application's page. Chromium on Linux ignores them, as VS Code on macOS does in
 // such a frame.
-import { expect, onTestFinished, test } from 'vitest';
-import { needs } from '../../../lab-cluster/testing/skip.ts';
-import { findChromium, launchChromium } from '../../../scripts/lib/chromium.mjs';
+import { expect, type Page, test } from '@playwright/test';
 import { type FrameHost, frameScript, type FromPageFrame, type ToPageFrame } from './frame-script.ts';
 
-const installed = needs({ Chromium: await findChromium() });
-
 /** The window around the frame answers a paste with "milk", and counts these requests in its title. */
-async function openField(host: FrameHost) {
-  const browser = await launchChromium();
-  onTestFinished(() => browser.close());
-  const page = await browser.newPage();
+async function openField(page: Page, host: FrameHost) {
   await page.setContent('<title>0</title><textarea></textarea><iframe sandbox="allow-scripts"></iframe>');
   await page.locator('iframe').evaluate((frame: HTMLIFrameElement, script) => {
     const { port1: port, port2 } = new MessageChannel();
@@ -33,11 +26,11 @@ async function openField(host: FrameHost) {
     await page.keyboard.press('ControlOrMeta+v');
     return page.locator('textarea').inputValue();
   };
-  return { page, field, copiedText };
+  return { field, copiedText };
 }
 
-test('in desktop VS Code, Cmd with A, C, V, Z and X edits a field', installed, async () => {
-  const { field, copiedText } = await openField('desktop VS Code');
+test('in desktop VS Code, Cmd with A, C, V, Z and X edits a field', async ({ page }) => {
+  const { field, copiedText } = await openField(page, 'desktop VS Code');
   const presses = async (keys: readonly string[], value: string): Promise<void> => {
     for (const key of keys) await field.press(`Meta+${key}`);
     await expect.poll(() => field.inputValue()).toBe(value);
@@ -50,8 +43,8 @@ test('in desktop VS Code, Cmd with A, C, V, Z and X edits a field', installed, a
   expect(await copiedText()).toBe('milk');
 });
 
-test('a browser handles those keys itself, so the frame never asks for the clipboard', installed, async () => {
-  const { page, field } = await openField('browser');
+test('a browser handles those keys itself, so the frame never asks for the clipboard', async ({ page }) => {
+  const { field } = await openField(page, 'browser');
   await field.press('Meta+v');
   await field.press('s');
   expect([await field.inputValue(), await page.title()]).toEqual(['teas', '0']);
