@@ -68,6 +68,16 @@ interface Services {
   readonly manifests: Manifests;
 }
 
+interface ReplayOptions {
+  /** The first Apply of this profile, whose replay plays in the Architecture tab. */
+  readonly isFirst?: true;
+  readonly isAsked?: true;
+  /** Prefers the newest request for this file. */
+  readonly file?: string | undefined;
+  /** From `watchForLeaving`. */
+  readonly hasLeft?: () => boolean;
+}
+
 export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Disposable {
   readonly places: FilePlaces;
   readonly empty: EmptyView;
@@ -97,6 +107,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   /** The instant in the picture, unless that shows the present. */
   #pastUs: number | undefined;
   #isReplaying = false;
+  /** How often the view was covered or closed. */
+  #timesHidden = 0;
   readonly #lessonAnswers = new Emitter<number>();
   #strip: LessonStrip | undefined;
   #starting: 'drill' | 'question' | undefined;
@@ -261,6 +273,15 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     );
   }
 
+  /**
+   * Call this when an action begins that will open the view at its end. The result says whether the user has covered or
+   * closed the view since then. That choice is newer, so the action must respect it.
+   */
+  watchForLeaving(): () => boolean {
+    const before = this.#timesHidden;
+    return () => this.#timesHidden > before && !this.isVisible;
+  }
+
   close(): void {
     this.#panel?.dispose();
   }
@@ -366,22 +387,17 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#deliver({ type: 'showStep', span });
   }
 
-  /**
-   * Replays the newest request. `isFirst` marks the first Apply of this profile, whose replay plays in the Architecture
-   * tab.
-   */
-  async showNewestEpisode(
-    options: { readonly isFirst?: true; readonly isAsked?: true } = {},
+  /** Replays the newest request. */
+  async showNewestEpisode({
     file = '',
-  ): Promise<void> {
+    hasLeft = this.watchForLeaving(),
+    ...options
+  }: ReplayOptions = {}): Promise<void> {
     const episodes = await this.#lab.call('episodes', { limit: file === '' ? 1 : 100 });
     const newest = episodes.find(({ title }) => title.includes(file)) ?? episodes[0];
     if (newest === undefined) return;
-    this.#deliver({
-      type: 'showEpisode',
-      episode: await this.#lab.call('episode', { root: newest.root, limit: maxSpans }),
-      ...options,
-    });
+    const episode = await this.#lab.call('episode', { root: newest.root, limit: maxSpans });
+    if (!hasLeft()) this.#deliver({ type: 'showEpisode', episode, ...options });
   }
 
   /** Call this when manifests of a file were applied. */
@@ -463,9 +479,12 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     panel.iconPath = { light: icon('light'), dark: icon('dark') };
     panel.webview.onDidReceiveMessage((message: FromView) => void this.#receive(message));
     panel.onDidChangeViewState(() => {
-      if (!panel.visible) this.#stopListening();
+      if (panel.visible) return;
+      this.#timesHidden += 1;
+      this.#stopListening();
     });
     panel.onDidDispose(() => {
+      this.#timesHidden += 1;
       this.#stopListening();
       this.endPreview();
       if (this.#panel === panel) this.#panel = undefined;

@@ -82,6 +82,7 @@ export class SourceActions {
       location: vscode.ProgressLocation.Window,
       title: `${isChart ? 'helm' : 'kubectl'}: ${titleOf(target)}`,
     };
+    const hasLeft = app.clusterView.watchForLeaving();
     const sent = await vscode.window.withProgress(progress, () =>
       target.source.type === 'chart'
         ? this.#sendChart(verb, target.source, prepared)
@@ -98,7 +99,7 @@ export class SourceActions {
         isAccepted: sent.ok,
         command,
       });
-    await this.#report(verb, prepared, sent);
+    await this.#report(verb, prepared, sent, hasLeft);
     return sent.ok;
   }
 
@@ -188,7 +189,12 @@ export class SourceActions {
     };
   }
 
-  async #report(verb: Verb, prepared: Prepared, { ok, lines, outcomes, release }: Sent): Promise<void> {
+  async #report(
+    verb: Verb,
+    prepared: Prepared,
+    { ok, lines, outcomes, release }: Sent,
+    hasLeft: () => boolean,
+  ): Promise<void> {
     const app = this.#app;
     const { target, check } = prepared;
     const applied = { source: titleOf(target), again: () => applyAgain(target.source) };
@@ -197,7 +203,7 @@ export class SourceActions {
     const refused = verb === 'delete' ? undefined : await this.#underline(prepared, outcomes);
     if (verb === 'apply') app.clusterView.forgetSources(outcomes.flatMap(({ ref }) => ref ?? []));
     if (verb === 'apply' && outcomes.some(({ change }) => change !== 'unchanged' && change !== 'failed'))
-      await showRequest(app);
+      await showRequest(app, hasLeft);
     if (refused !== undefined) await this.#reveal(refused);
     if (!ok && outcomes.every((outcome) => outcome.ok)) {
       if (verb !== 'delete' && outcomes.length === 0 && check.failure !== undefined)

@@ -161,7 +161,7 @@ class Tour {
       case 'applyEdit':
         return sample.apply();
       case 'replay':
-        return clusterView.showNewestEpisode({ isAsked: true }, firstSample);
+        return clusterView.showNewestEpisode({ isAsked: true, file: firstSample });
       case 'openPage':
         return this.#openPage(sample);
       case 'makeTypo':

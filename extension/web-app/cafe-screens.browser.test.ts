@@ -4,15 +4,9 @@ import { expect } from '@playwright/test';
 import { courseLesson } from '../../lab-cluster/testing/course/course.ts';
 import type { PageTab } from '../test/web-app/driver.ts';
 import { test } from '../test/web-app/page-tests.ts';
-import { audit } from '../test/web-app/window.ts';
+import { audit, chooseTheme } from '../test/web-app/window.ts';
 
 const LAPTOP = { width: 1366, height: 768 };
-const THEMES = {
-  dark: { colorScheme: 'dark', contrast: 'no-preference' },
-  hc: { colorScheme: 'dark', contrast: 'more' },
-  hclight: { colorScheme: 'light', contrast: 'more' },
-  light: { colorScheme: 'light', contrast: 'no-preference' },
-} as const;
 
 async function look(tab: PageTab, state: string): Promise<void> {
   await tab.page.screenshot({ path: `out/screenshots/cafe-${state}.png` });
@@ -20,9 +14,8 @@ async function look(tab: PageTab, state: string): Promise<void> {
 }
 
 async function lookInAllThemes(tab: PageTab, state: string): Promise<void> {
-  for (const [name, media] of Object.entries(THEMES)) {
-    await tab.page.emulateMedia(media);
-    await tab.page.waitForTimeout(400);
+  for (const name of ['dark', 'hc', 'hclight', 'light'] as const) {
+    await chooseTheme(tab, name);
     await look(tab, `${state}-${name}`);
   }
 }

@@ -5,16 +5,15 @@ import { axeFindings } from '../test/drive/lesson.ts';
 import type { PageTab } from '../test/web-app/driver.ts';
 import { button, message, ready, runCommand } from '../test/web-app/file-steps.ts';
 import { onTestFinished, test } from '../test/web-app/page-tests.ts';
-import { LESSON_1, untilAddress } from '../test/web-app/window.ts';
+import { chooseTheme, LESSON_1, untilAddress } from '../test/web-app/window.ts';
 import { embedSnippet } from './embed/embedded.ts';
 
 /** With KUBELAB_SCREENSHOTS=yes, it saves the state in both themes. */
-async function shoot({ page }: PageTab, name: string): Promise<void> {
+async function shoot(tab: PageTab, name: string): Promise<void> {
   if (process.env['KUBELAB_SCREENSHOTS'] === undefined) return;
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme });
-    await page.waitForTimeout(500);
-    await page.screenshot({ path: `out/screenshots/daily-work/${name}-${colorScheme}.png` });
+  for (const theme of ['dark', 'light'] as const) {
+    await chooseTheme(tab, theme);
+    await tab.page.screenshot({ path: `out/screenshots/daily-work/${name}-${theme}.png` });
   }
 }
 

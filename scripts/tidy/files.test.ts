@@ -152,8 +152,8 @@ describe('files', () => {
     expect(leaks).toEqual([]);
   });
 
-  test('steps in VS Code wait for a state, never for a time', () => {
-    const steps = sources.filter(({ file }) => file.startsWith('extension/test/drive/'));
+  test('tests in browsers wait for a state, never for a time', () => {
+    const steps = sources.filter(({ file }) => /^extension\/test\/(?!bench\/)|\.browser\.test\.ts$/.test(file));
     expect(steps.filter(({ text }) => text.includes('waitForTimeout(')).map(({ file }) => file)).toEqual([]);
     expect(steps.length).toBeGreaterThan(10);
   });

@@ -37,11 +37,12 @@ export async function applyText(app: App, manifest: ManifestText): Promise<void>
   const namespace = manifest.namespace ?? (await namespaceToApply(app, manifest.document));
   if (namespace === undefined) return;
 
+  const hasLeft = app.clusterView.watchForLeaving();
   const applied = await apply(app, manifest, manifests, namespace);
   if (applied === undefined) return;
 
   const hasChanged = applied.outcomes.some(({ change }) => change === 'created' || change === 'configured');
-  if (hasChanged) await showRequest(app);
+  if (hasChanged) await showRequest(app, hasLeft);
   await showApplied(app, applied.outcomes, { ...applied, source: manifest.source, again: applyAgain(app, manifest) });
 }
 

@@ -1,9 +1,9 @@
 // Tests the commands that apply, compare and delete the manifests of a file, and those that open samples.
 import { readFileSync } from 'node:fs';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
 import { configMapText, deploymentText, together } from '../../test/manifests.ts';
-import { scenariosIn } from '../../test/stand-in/scenario.ts';
+import { scenariosIn, withUser } from '../../test/stand-in/scenario.ts';
 import type { User } from '../../test/stand-in/user.ts';
 import { Selection } from '../../test/stand-in/values.ts';
 
@@ -202,3 +202,18 @@ scenario(
     await user.runs('installGatewayApi');
   },
 );
+
+test('a slow Apply does not reopen the view that the user has closed meanwhile', () =>
+  withUser({ files }, async (user) => {
+    await user.opens('paint.yaml');
+    await user.runs('openClusterView');
+    user.thread('The cluster').hold();
+    await user.begins('applyFile', user.uri('paint.yaml'));
+    await user.closesTab('Cluster view');
+    await user.does('lets the cluster work again', () => user.thread('The cluster').release());
+    expect(valueAt(await user.get('/api/v1/namespaces/default/configmaps/paint'), ['data'])).toEqual({ colour: 'red' });
+    expect(user.app.clusterView.isVisible).toBe(false);
+
+    await user.runs('applyFile', user.uri('shop.yaml'));
+    expect(user.app.clusterView.isVisible).toBe(true);
+  }));

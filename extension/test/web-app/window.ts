@@ -35,6 +35,22 @@ export async function tabTo({ page }: PageTab, target: Locator): Promise<void> {
   }
 }
 
+const THEMES = {
+  dark: { kind: 'vscode-dark', colorScheme: 'dark', contrast: 'no-preference' },
+  hc: { kind: 'vscode-high-contrast', colorScheme: 'dark', contrast: 'more' },
+  hclight: { kind: 'vscode-high-contrast-light', colorScheme: 'light', contrast: 'more' },
+  light: { kind: 'vscode-light', colorScheme: 'light', contrast: 'no-preference' },
+} as const;
+
+/** Changes the theme of the system, and waits until the page and its frames follow. */
+export async function chooseTheme({ page }: PageTab, name: keyof typeof THEMES): Promise<void> {
+  const { kind, ...media } = THEMES[name];
+  await page.emulateMedia(media);
+  await expect(page.locator('html')).toHaveAttribute('data-theme', kind);
+  for (const frame of await page.locator('iframe[data-view]:visible').all())
+    await expect(frame.contentFrame().locator('body')).toHaveAttribute('data-vscode-theme-kind', kind);
+}
+
 /** Checks the page with axe, and each frame that the user can reach. A finding fails the test at its end. */
 export async function audit({ page }: PageTab, state: string): Promise<void> {
   const elements = await page.locator('body:not(:has(dialog[open])) iframe:visible').elementHandles();

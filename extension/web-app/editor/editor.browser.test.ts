@@ -177,7 +177,9 @@ test('shows the line that a task is about in a small window, also after a reload
   await expect.poll(isInView).toBe(true);
 });
 
-test('shows help for the field under the mouse, but not for the CodeLens above it', async ({ openPage }) => {
+test('shows help for the field under the mouse, but not for the CodeLens above it', async ({ openPage, profile }) => {
+  const { clock } = await profile();
+  await clock.install();
   const tab = await ready(openPage('#/playground'));
   await openText(tab, 'typo.yaml', withTypo);
   const help = tab.pane.locator('.cm-tooltip-hover');
@@ -186,6 +188,9 @@ test('shows help for the field under the mouse, but not for the CodeLens above i
   await tab.editor.getByText('apiVersion', { exact: true }).first().hover();
   await help.waitFor();
   await lens.hover();
-  await tab.page.waitForTimeout(1500);
+  // The editor asks for help once the mouse has rested.
+  await clock.runFor(1500);
+  await tab.type('echo $((6 * 7))');
+  await tab.untilTerminalShows('42');
   expect(await help.count()).toBe(0);
 });

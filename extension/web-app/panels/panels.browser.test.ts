@@ -5,7 +5,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
 import { axeFindings } from '../../test/drive/lesson.ts';
-import { openText, ready } from '../../test/web-app/file-steps.ts';
+import { button, openText, ready, runCommand } from '../../test/web-app/file-steps.ts';
 import { onTestFinished, test } from '../../test/web-app/page-tests.ts';
 
 test('a lesson with its forms, both pictures, a rehearsal and an exam open in a sandbox', async ({
@@ -78,4 +78,29 @@ test('the card of a request cuts no long button, and the tree says "now" once be
   await openText(tab, 'more.yaml', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: more}\n');
   await tab.page.getByRole('tab', { name: 'Resources' }).click();
   expect(await tab.page.locator('.tree-head .muted:visible').textContent()).toBe('Resources, as of now');
+});
+
+test('a slow Apply does not cover the events that the user has opened meanwhile', async ({ openPage }) => {
+  const tab = await ready(openPage('#/playground'));
+  // The request for the replay is the last step of an Apply. It stays on its way until the test lets it go.
+  const gate = await tab.page.evaluateHandle(() => {
+    const held: (() => void)[] = [];
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (this: Worker, message: { readonly method?: string }) {
+      const send = (): void => postMessage.call(this, message);
+      if (message.method === 'episode') held.push(send);
+      else send();
+    };
+    return () => {
+      Worker.prototype.postMessage = postMessage;
+      for (const send of held) send();
+    };
+  });
+  await button(tab, 'Apply').first().click();
+  await runCommand(tab, 'Show Events');
+  const row = tab.page.frameLocator('iframe[title=Events]').getByRole('row', { name: 'Scheduled' }).first();
+  await row.waitFor();
+  await gate.evaluate((open) => open());
+  await tab.pane.locator('[aria-busy=true]').waitFor({ state: 'detached' });
+  expect(await row.isVisible()).toBe(true);
 });
