@@ -24,18 +24,18 @@ jobs:
         uses: mamba-org/setup-micromamba@v2
         with:
           environment-name: clients
-          create-args: kubernetes-client kubernetes-helm etcd
+          create-args: kubernetes-client=1.34 kubernetes-helm=4 etcd
       - run: npm run test:all
         shell: bash -el {0}
         env:
           KUBELAB_SEED: ${{ github.run_number }}
       - name: The journey in the oldest VS Code, which has Node 20
         run: npm run tool -- e2e --oldest --only journey
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: logs
           path: |
             out/logs
             out/screenshots
-            out/page-failures
+            out/test-results

@@ -30,6 +30,9 @@ jobs:
       - run: npm test
       - run: npm run check
         if: runner.os == 'Linux'
+      - uses: azure/setup-kubectl@v5
+        with:
+          version: v1.34.3
       - name: The extension in desktop VS Code, with @vscode/test-electron
         shell: bash
         run: ${{ runner.os == 'Linux' && 'xvfb-run -a' || '' }} npm run tool -- e2e --only desktop

@@ -2,11 +2,17 @@
 import { tests } from './all-tests.ts';
 
 /**
- * VS Code's test runner calls this. It prints a line with `ok` or `FAIL` for each test, and throws if a test failed.
+ * VS Code's test runner calls this. It prints a line with `ok`, `skip` or `FAIL` for each test, and throws if a test
+ * failed.
  */
 export async function run(): Promise<void> {
   let failed = 0;
-  for (const { name, run: runTest } of tests) {
+  for (const { name, obstacle, run: runTest } of tests) {
+    const reason = obstacle?.();
+    if (reason !== undefined) {
+      console.log(`skip ${name}: ${reason}`);
+      continue;
+    }
     const started = Date.now();
     try {
       await runTest();

@@ -72,6 +72,7 @@ export function hasKubectl(): boolean {
 export interface Kubectl {
   text(): string;
   readonly ended: Promise<number | null>;
+  stop(): void;
 }
 
 export function kubectl(kubeconfig: string, ...args: readonly string[]): Kubectl {
@@ -83,7 +84,11 @@ export function kubectl(kubeconfig: string, ...args: readonly string[]): Kubectl
     stream?.on('data', (chunk: Buffer) => {
       text += chunk.toString('utf8');
     });
-  return { text: () => text, ended: new Promise((resolve) => child.once('close', resolve)) };
+  return {
+    text: () => text,
+    ended: new Promise((resolve) => child.once('close', resolve)),
+    stop: () => void child.kill(),
+  };
 }
 
 function serverOf(kubeconfig: string): string {

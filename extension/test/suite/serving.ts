@@ -1,16 +1,25 @@
 // Tests a cluster that is served to kubectl: in new terminals, after rewinds and resets, and until the user stops it.
 import assert from 'node:assert/strict';
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { exported, until } from './editor.ts';
+import { realStreams } from './real-streams.ts';
 import type { SuiteTest } from './suite-test.ts';
 import { type Answer, ask, configMaps, hasKubectl, kubectl, watch } from './served.ts';
 
+const isWindows = process.platform === 'win32';
 const isThere = <T>(value: T | undefined): boolean => value !== undefined;
 const kubeconfig = (): string => exported().app.kubectl.served?.kubeconfig ?? '';
 const configMap = (name: string): object => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } });
+
+/** The default shell is PowerShell on Windows, and bash or zsh elsewhere. */
+function commandThatSavesVariables(file: string): string {
+  return isWindows
+    ? `[IO.File]::WriteAllText('${file}', "$env:KUBECONFIG\`n$env:KUBECACHEDIR\`n")`
+    : `printf '%s\\n' "$KUBECONFIG" "$KUBECACHEDIR" > '${file}'`;
+}
 
 export const serving: readonly SuiteTest[] = [
   {
@@ -22,7 +31,8 @@ export const serving: readonly SuiteTest[] = [
       const variables = app.extension.environmentVariableCollection;
       assert.equal(variables.get('KUBECONFIG')?.value, served?.kubeconfig);
       const file = served?.kubeconfig ?? '';
-      assert.equal(statSync(file).mode & 0o077, 0, 'the kubeconfig can be read by others');
+      // Windows has access lists instead of modes.
+      if (!isWindows) assert.equal(statSync(file).mode & 0o077, 0, 'the kubeconfig can be read by others');
       const { status, body } = await ask(file, '/api/v1/nodes');
       assert.equal(status, 200);
       const { items } = JSON.parse(body) as {
@@ -31,6 +41,7 @@ export const serving: readonly SuiteTest[] = [
       assert.ok(items.some(({ metadata }) => metadata.name === 'node-1'));
     },
   },
+  realStreams,
   {
     name: 'a new terminal uses the cluster, although a shell start-up file exports another KUBECONFIG',
     async run() {
@@ -44,7 +55,7 @@ export const serving: readonly SuiteTest[] = [
       const file = path.join(path.dirname(kubeconfig()), 'variables.txt');
       const terminal = await until('a terminal', () => vscode.window.activeTerminal, isThere);
       await until('its shell integration', () => terminal?.shellIntegration, isThere);
-      terminal?.sendText(`printf '%s\\n' "$KUBECONFIG" "$KUBECACHEDIR" > '${file}'`);
+      terminal?.sendText(commandThatSavesVariables(file));
       const text = await until(
         'the variables of the shell',
         () => (existsSync(file) ? readFileSync(file, 'utf8') : ''),
@@ -174,8 +185,9 @@ export const serving: readonly SuiteTest[] = [
       const { app } = exported();
       const shared = path.dirname(kubeconfig());
       await vscode.commands.executeCommand('kubelab.unserve');
-      // As if another window of this workspace had locked the folder.
-      writeFileSync(path.join(shared, 'holder.pid'), `${process.ppid} started:unknown\n`);
+      // As if another window of this workspace had locked the folder. On Windows, a lock counts only while it's open.
+      const lock = openSync(path.join(shared, 'holder.pid'), 'w');
+      writeFileSync(lock, `${process.ppid} started:unknown\n`);
       const separate = await app.kubectl.start();
       assert.notEqual(path.dirname(separate.kubeconfig), shared);
       assert.equal((await ask(separate.kubeconfig, '/version')).status, 200);
@@ -189,6 +201,7 @@ export const serving: readonly SuiteTest[] = [
       );
       assert.equal(app.kubectl.served, undefined);
       server.close();
+      closeSync(lock);
       writeFileSync(path.join(shared, 'holder.pid'), '');
       assert.equal(path.dirname((await app.kubectl.start()).kubeconfig), shared);
     },
