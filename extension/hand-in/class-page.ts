@@ -48,10 +48,7 @@ export class ClassPage implements vscode.Disposable {
 
   constructor(parts: ClassParts) {
     const { home, services } = parts;
-    const cores =
-      (globalThis as { readonly navigator?: { readonly hardwareConcurrency?: number } }).navigator
-        ?.hardwareConcurrency ?? 2;
-    const length = Math.min(MAX_WORKERS, Math.max(1, cores >> 1));
+    const length = Math.min(MAX_WORKERS, Math.max(1, host.cores >> 1));
     this.#parts = parts;
     this.#workers = Array.from(
       { length },

@@ -31,6 +31,9 @@ export const host: Host = {
     return navigator.userAgent.includes('Windows') ? 'win32' : 'linux';
   },
   hasPorts: false,
+  get cores() {
+    return navigator.hardwareConcurrency;
+  },
   path: posix,
   files,
   fileSchemes: () => [...new Set(['file', ...roots().map(({ scheme }) => scheme)])],

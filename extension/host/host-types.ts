@@ -10,6 +10,8 @@ export interface Host {
   readonly platform: string;
   /** Whether the cluster can open and call ports of this computer. */
   readonly hasPorts: boolean;
+  /** How many threads can run at the same time. */
+  readonly cores: number;
   readonly path: Paths;
   readonly files: Files;
   /** The schemes of the URIs that `files` and the workers can read. */

@@ -2,7 +2,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
-import { homedir } from 'node:os';
+import { availableParallelism, homedir } from 'node:os';
 import * as path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
@@ -50,6 +50,7 @@ const files: Files = {
 export const host: Host = {
   platform: process.platform,
   hasPorts: true,
+  cores: availableParallelism(),
   path,
   files,
   fileSchemes: () => ['file'],

@@ -10,6 +10,7 @@ import { run } from '../lib/exec.mjs';
 import { readFlags } from '../lib/flags.mjs';
 import { ensurePackages } from '../lib/packages.mjs';
 import { runStep } from '../lib/steps.mjs';
+import { versionObstacle } from './editor-version.mjs';
 import { openCodeServer, openDesktop } from './open-vscode.mjs';
 import { openWebApp } from './open-web-app.mjs';
 
@@ -28,7 +29,9 @@ try {
 
 async function start() {
   const code = flags.web ? '' : desktopCommand();
-  if (flags.vscode || code !== '') {
+  const tooOld = code === '' || flags.vscode ? '' : await versionObstacle(code);
+  if (tooOld !== '') console.log(`${tooOld} Until you update it, you get the web app.`);
+  else if (flags.vscode || code !== '') {
     await runStep('Building the extension and the CLI', ['scripts/build/build.mjs', '--extension', '--command']);
     if (flags.vscode) return openCodeServer();
     if (await openDesktop(code)) return;

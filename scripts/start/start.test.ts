@@ -8,6 +8,7 @@ import { serveSite } from '../lib/local-site.mjs';
 import { buildPackages } from '../lib/packages.mjs';
 import { importsOf, readSource, root } from '../tidy/sources.ts';
 import { lastingPort } from './browser.mjs';
+import { obstacleOfVersion } from './editor-version.mjs';
 import { openDesktop } from './open-vscode.mjs';
 import { shortDataPath } from './short-path.mjs';
 
@@ -60,6 +61,15 @@ test.each(['codium', 'cursor', 'code-insiders'])('finds %s', (name) => {
   const PATH = newFolder();
   for (const file of [name, `${name}.cmd`]) writeFileSync(path.join(PATH, file), '');
   expect(path.parse(desktopCommand({ DISPLAY: ':0', PATH }, 'linux')).name).toBe(name);
+});
+
+test.each([
+  ['1.99.3\nabc\nx64', 'Your VS Code has version 1.99, but the extension needs 1.100 or newer.'],
+  ['1.100.0\nabc\nx64', ''],
+  ['a warning\n1.151.0-insider', ''],
+  ['no version', ''],
+])('if code --version prints %j, the obstacle is "%s"', (printed, obstacle) => {
+  expect(obstacleOfVersion(printed, '^1.100.0')).toBe(obstacle);
 });
 
 test('a deep data folder gets one short link, except on Windows', () => {

@@ -78,3 +78,13 @@ test('Escape closes Explain, then clears the selection, and then leaves the repl
   }
   expect(seen).toEqual(['object', 'step', 'cluster-now'].map((kind) => [false, kind]));
 });
+
+test.each([
+  [{ altKey: true }, true],
+  [{ altKey: true, ctrlKey: true }, true],
+  [{ ctrlKey: true }, false],
+  [{ altKey: true, metaKey: true }, false],
+])('a bracket with %j goes to a bookmark: %s', async (modifiers, isHandled) => {
+  const { press } = await bench();
+  expect(await press('[', modifiers)).toBe(isHandled);
+});

@@ -19,7 +19,13 @@ export function handleKey(event: KeyboardEvent, screen: Shown, view: ViewState, 
 
 /** False if the key belongs to the editor, to a field, or to an element that has handled it. */
 export function isShortcut(event: KeyboardEvent): boolean {
-  return !(event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target));
+  return !(event.defaultPrevented || hasModifier(event) || isTyping(event.target));
+}
+
+/** On many keyboards, a bracket needs Option or AltGr, which Windows reports as Ctrl with Alt. */
+function hasModifier({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): boolean {
+  const typesBracket = altKey && (key === '[' || key === ']');
+  return metaKey || (!typesBracket && (altKey || ctrlKey));
 }
 
 function isTyping(target: EventTarget | null): boolean {
