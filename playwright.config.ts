@@ -1,13 +1,27 @@
 // Settings for Playwright Test, which runs the tests in VS Code and in the web app. They need a build.
 import { defineConfig } from '@playwright/test';
 import { findChromium } from './scripts/lib/chromium.mjs';
+import { browserFlags } from './scripts/lib/workbench.mjs';
 
 const executablePath = await findChromium();
 const allBelow = (folder: string): string => `${import.meta.dirname}/${folder}/**`;
 
+const inVscode = {
+  testDir: 'extension/test/vscode',
+  testMatch: '**/*.spec.ts',
+  use: {
+    viewport: { width: 1400, height: 900 },
+    // The fixtures take their own.
+    screenshot: 'off',
+    launchOptions: { ...(executablePath !== undefined && { executablePath }), args: browserFlags },
+  },
+} as const;
+
 export default defineConfig({
   // Each run empties its folder, so a run that follows another one names its own with --output.
   outputDir: 'out/test-results',
+  // Node strips the types of the simulator's many files much faster than Playwright compiles them.
+  build: { external: ['**/lab-cluster/**'] },
   reporter: [['list'], ['./scripts/lib/counts-reporter.mjs']],
   // A browser and its server need two cores.
   workers: 1,
@@ -28,7 +42,8 @@ export default defineConfig({
     launchOptions: { ...(executablePath !== undefined && { executablePath }), args: ['--disable-gpu'] },
   },
   projects: [
-    { name: 'vscode', testDir: 'extension/test', testMatch: '**/*.spec.ts' },
+    { name: 'vscode', ...inVscode, testIgnore: '**/on-request/**' },
+    { name: 'vscode-on-request', ...inVscode, testMatch: '**/on-request/*.spec.ts', default: false },
     { name: 'web', testMatch: '**/*.browser.test.ts', testIgnore: ['.cache', 'dist', 'out'].map(allBelow) },
   ],
 });

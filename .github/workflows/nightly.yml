@@ -30,12 +30,13 @@ jobs:
         env:
           KUBELAB_SEED: ${{ github.run_number }}
       - name: The journey in the oldest VS Code, which has Node 20
-        run: npm run tool -- e2e --oldest --only journey
+        run: npm run tool -- playwright vscode/journey --output=out/test-results/oldest
+        env:
+          KUBELAB_VSCODE: oldest
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: logs
           path: |
             out/logs
-            out/screenshots
             out/test-results

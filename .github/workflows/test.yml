@@ -35,4 +35,4 @@ jobs:
           version: v1.34.3
       - name: The extension in desktop VS Code, with @vscode/test-electron
         shell: bash
-        run: ${{ runner.os == 'Linux' && 'xvfb-run -a' || '' }} npm run tool -- e2e --only desktop
+        run: ${{ runner.os == 'Linux' && 'xvfb-run -a' || '' }} npm run tool -- desktop-suite

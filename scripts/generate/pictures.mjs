@@ -88,11 +88,11 @@ function preferFonts() {
 async function shootVscode() {
   const { pictures } = await import(pathToFileURL(await bundleForNode('extension/test/drive/pictures.ts')).href);
   await withVscode({ settings }, async ({ folder, server }) => {
-    const { page, problems } = await openWorkbench(browser, server, { folder });
+    const { page } = await openWorkbench(browser, server, { folder });
     const shoot = (name) => page.screenshot({ path: path.join(screenshots, `${name}.png`) });
-    for (const { name, act } of pictures) {
+    for (const [name, take] of Object.entries(pictures)) {
       say(name);
-      await act({ page, folder, screenshots, problems, themes: 'dark', shoot }).catch(async (error) => {
+      await take({ page, folder, screenshots, themes: 'dark', shoot }).catch(async (error) => {
         await shoot('failed');
         throw error;
       });

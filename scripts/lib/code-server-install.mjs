@@ -1,12 +1,12 @@
 // Installs VS Code for the browser into .cache (the npm package code-server, with the Node that it needs).
-// A script that is started with --oldest gets the oldest VS Code that `engines` in package.json allows.
+// With --oldest or KUBELAB_VSCODE=oldest, it is the oldest VS Code that `engines` in package.json allows.
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { cleanEnv, duration, mustRun, run } from './exec.mjs';
 import { cache } from './paths.mjs';
 
-export const isOldestVscode = process.argv.includes('--oldest');
+export const isOldestVscode = process.argv.includes('--oldest') || process.env.KUBELAB_VSCODE === 'oldest';
 
 const releases = {
   current: {

@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { codeServerEntry, codeServerNode, isOldestVscode } from './code-server-install.mjs';
 import { cleanEnv, mustRun } from './exec.mjs';
-import { isLean, leanServerFlags } from './lean-vscode.mjs';
+import { leanServerFlags } from './lean-vscode.mjs';
 import { freePort } from './local-site.mjs';
 import { quietSettings } from './settings.mjs';
 
@@ -78,8 +78,8 @@ const profileFlags = (profile) => [
 /** For each .vsix, a profile in which VS Code has installed it, and which no window uses. */
 const installations = new Map();
 
-/** With --lean, VS Code installs the file once, and each profile gets a copy as its only extension. */
-export async function installVsix(profile, vsix) {
+/** With `isLean`, VS Code installs the file once, and each profile gets a copy as its only extension. */
+export async function installVsix(profile, vsix, { isLean = false } = {}) {
   if (!isLean) return runInstaller(profile, vsix);
   if (!installations.has(vsix)) {
     const original = makeProfile();
@@ -106,7 +106,7 @@ export async function uninstallExtension(profile, id) {
  * Resolves when the server responds. `password` protects it. Without a password, every user of this computer can
  * connect. `allowExtensionTests` lets a page start tests in the extension host, with an extension from a folder. It
  * also hides notifications. `startsUntrusted`: folders are untrusted until the user trusts them. `home` replaces the
- * user's home folder.
+ * user's home folder. `isLean` leaves out the built-in extensions that no test needs.
  */
 export async function startCodeServer(profile, options = {}) {
   if (options.port) return startOn(options.port, profile, options);
@@ -123,7 +123,7 @@ export async function startCodeServer(profile, options = {}) {
 async function startOn(
   listening,
   profile,
-  { allowExtensionTests = false, startsUntrusted = false, password = '', home = '', flags = [] },
+  { allowExtensionTests = false, startsUntrusted = false, isLean = false, password = '', home = '', flags = [] },
 ) {
   const log = openSync(profile.log, 'a');
   const args = [
@@ -134,7 +134,7 @@ async function startOn(
     ...['--disable-telemetry', '--disable-update-check', '--disable-getting-started-override', '--ignore-last-opened'],
     ...(startsUntrusted ? [] : ['--disable-workspace-trust']),
     ...(allowExtensionTests && !isOldestVscode ? ['--vscode-option', 'enable-smoke-test-driver'] : []),
-    ...leanServerFlags(profile),
+    ...(isLean ? leanServerFlags(profile) : []),
     ...flags,
   ];
   const env = serverEnv({ ...(password && { PASSWORD: password }), ...(home && { HOME: home }) });

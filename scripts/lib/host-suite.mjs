@@ -17,9 +17,9 @@ const suite = path.join(dist, 'test/suite.cjs');
  */
 export async function runInCodeServer(
   browser,
-  { tests = suite, settings = {}, files = {}, timeoutMs = 900_000, vsixFiles = undefined } = {},
+  { tests = suite, settings = {}, files = {}, timeoutMs = 900_000, vsixFiles = undefined, isLean = false } = {},
 ) {
-  return withVscode({ vsixFiles, settings, allowExtensionTests: true }, async ({ profile, folder, server }) => {
+  return withVscode({ vsixFiles, settings, allowExtensionTests: true, isLean }, async ({ profile, folder, server }) => {
     for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text);
     const lines = [];
     let end;
@@ -33,6 +33,7 @@ export async function runInCodeServer(
     };
     const { context } = await openWorkbench(browser, server, {
       folder,
+      isLean,
       payload: [
         // The folder that was installed from the .vsix, so that the tests check the package.
         ['extensionDevelopmentPath', remoteUri(server, installedExtension(profile))],

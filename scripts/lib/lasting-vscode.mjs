@@ -4,18 +4,16 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { openChromiumProfile } from './chromium.mjs';
 import { installVsix, makeProfile, removeProfile, startCodeServer, uninstallExtension } from './code-server.mjs';
-import { shootWindow } from './lean-vscode.mjs';
 import { manifest } from './manifest.mjs';
 import { vsixFile } from './paths.mjs';
 import { browserFlags, openWorkbench } from './workbench.mjs';
 import { copySamples } from './workspace.mjs';
 
 /**
- * Calls `act` with `{ folder, otherFolder, home, storage, openWindow, quit, install, uninstall }`. A second window gets
- * the other folder. VS Code has a home folder of its own, so projects can have their default place. A failure writes
- * `screenshot`.
+ * Calls `act` with a `LastingVscode` of extension/test/life/vscode-profile.ts. A second window gets the other folder.
+ * VS Code has a home folder of its own, so projects can have their default place.
  */
-export async function withLastingVscode(screenshot, act) {
+export async function withLastingVscode({ isLean }, act) {
   const profile = makeProfile({ 'kubelab.projectsFolder': undefined });
   const home = path.join(profile.folder, 'home');
   const id = `${manifest.publisher}.${manifest.name}`;
@@ -24,10 +22,10 @@ export async function withLastingVscode(screenshot, act) {
   for (const each of [otherFolder, home]) mkdirSync(each);
   let server, context, port;
   const openWindow = async (wanted = context === undefined ? folder : otherFolder) => {
-    server ??= await startCodeServer(profile, { port, home });
+    server ??= await startCodeServer(profile, { port, home, isLean });
     port = new URL(server.url).port;
     context ??= await openChromiumProfile(path.join(profile.folder, 'browser'), browserFlags);
-    return (await openWorkbench({ newContext: () => context }, server, { folder: wanted })).page;
+    return (await openWorkbench({ newContext: () => context }, server, { folder: wanted, isLean })).page;
   };
   const quit = async () => {
     try {
@@ -39,7 +37,7 @@ export async function withLastingVscode(screenshot, act) {
       server = context = undefined;
     }
   };
-  const install = () => installVsix(profile, vsixFile);
+  const install = () => installVsix(profile, vsixFile, { isLean });
   try {
     await install();
     await act({
@@ -47,15 +45,13 @@ export async function withLastingVscode(screenshot, act) {
       otherFolder,
       home,
       storage,
+      userData: profile.userData,
       openWindow,
+      pages: () => context?.pages() ?? [],
       quit,
       install,
       uninstall: () => uninstallExtension(profile, id),
     });
-  } catch (error) {
-    const page = context?.pages().at(-1);
-    if (page !== undefined) await shootWindow(page, screenshot);
-    throw error;
   } finally {
     await quit().finally(() => removeProfile(profile));
   }

@@ -1,10 +1,7 @@
-// Spares VS Code the work that no test looks at, in a script that is started with --lean. Benchmarks and pictures use
-// the whole VS Code.
+// Spares VS Code the work that no test looks at. Benchmarks and screenshots use the whole VS Code.
 import { mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { codeServerEntry } from './code-server-install.mjs';
-
-export const isLean = process.argv.includes('--lean');
 
 /** VS Code reads all its own extensions at each load of a window, and starts several. */
 const USED_EXTENSIONS =
@@ -12,7 +9,6 @@ const USED_EXTENSIONS =
 
 /** Returns flags for code-server. */
 export function leanServerFlags(profile) {
-  if (!isLean) return [];
   const all = path.join(codeServerEntry, '../../../lib/vscode/extensions');
   const used = path.join(profile.folder, 'built-in');
   const isNew = mkdirSync(used, { recursive: true }) !== undefined;
@@ -26,18 +22,19 @@ export function leanServerFlags(profile) {
  * which keep their styles.
  */
 export async function makeLean(context) {
-  if (!isLean) return;
   await context.setExtraHTTPHeaders({ 'accept-encoding': 'identity' });
   await context.addInitScript(() => {
     if (window !== top) return;
     const sheet = new CSSStyleSheet();
+    // The copy of the page in a trace has no scripts, so it stays visible.
+    sheet.insertRule('html:has(> head > script) { opacity: 0 }');
     // An endless spinner would need 60 frames a second.
-    sheet.replaceSync('html { opacity: 0 } *, ::before, ::after { animation-iteration-count: 1 !important }');
+    sheet.insertRule('*, ::before, ::after { animation-iteration-count: 1 !important }');
     document.adoptedStyleSheets = [sheet];
   });
 }
 
-/** Also shows a transparent window. */
-export function shootWindow(page, file) {
-  return page.screenshot({ path: file, style: 'html { opacity: 1 !important }' });
+/** For a screenshot. A style sheet would break the Content Security Policy. */
+export function showLeanWindow(page) {
+  return page.evaluate(() => document.documentElement.style.setProperty('opacity', '1'));
 }

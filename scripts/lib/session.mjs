@@ -8,14 +8,14 @@ import { copySamples } from './workspace.mjs';
  * `{ profile, folder, server }`.
  */
 export async function withVscode(
-  { vsixFiles = [vsixFile], settings = {}, allowExtensionTests = false, startsUntrusted = false },
+  { vsixFiles = [vsixFile], settings = {}, allowExtensionTests = false, startsUntrusted = false, isLean = false },
   act,
 ) {
   const profile = makeProfile(settings);
   try {
     const folder = copySamples(profile.folder);
-    for (const file of vsixFiles) await installVsix(profile, file);
-    const server = await startCodeServer(profile, { allowExtensionTests, startsUntrusted });
+    for (const file of vsixFiles) await installVsix(profile, file, { isLean });
+    const server = await startCodeServer(profile, { allowExtensionTests, startsUntrusted, isLean });
     try {
       return await act({ profile, folder, server });
     } finally {

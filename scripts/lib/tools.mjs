@@ -12,8 +12,8 @@ const GROUPS = {
     'generate/walkthrough': "redraws the pictures of VS Code's walkthrough",
   },
   'Test in VS Code and in browsers': {
-    'hosts/e2e': 'drives the extension in a real VS Code',
     'hosts/playwright': 'builds, and runs the tests in a real VS Code and in the web app',
+    'hosts/desktop-suite': 'downloads a desktop VS Code, and runs the tests in its extension host',
     'hosts/view': "checks the cluster view's accessibility and use by keyboard",
     'hosts/page-course': 'solves the lessons and drills in the web app',
     'hosts/links': 'shares random sessions, and opens their links in the web app',

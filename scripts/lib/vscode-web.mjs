@@ -20,11 +20,11 @@ const TYPES = {
 };
 
 /** Calls `act` with the address of a window that has the extension of the .vsix, and an empty virtual workspace. */
-export async function withVscodeWeb(act) {
+export async function withVscodeWeb({ isLean }, act) {
   const profile = makeProfile();
   const server = createServer();
   try {
-    await installVsix(profile, vsixFile);
+    await installVsix(profile, vsixFile, { isLean });
     const installed = readdirSync(profile.extensions).find((name) => name.startsWith('kubelab.'));
     const folders = { vscode: vscodeFolder, extension: path.join(profile.extensions, installed) };
     await new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(undefined)));

@@ -31,11 +31,11 @@ export function launchBrowser(executablePath, flags = []) {
 export async function openWorkbench(
   browser,
   server,
-  { folder, payload = [], viewport = { width: 1400, height: 900 }, before = undefined },
+  { folder, payload = [], viewport = { width: 1400, height: 900 }, before = undefined, isLean = false },
 ) {
   const context = await browser.newContext({ viewport, reducedMotion: 'reduce' });
   context.setDefaultTimeout(timeoutMs);
-  await makeLean(context);
+  if (isLean) await makeLean(context);
   const page = await context.newPage();
   const problems = [];
   page.on('console', (message) => {

@@ -43,6 +43,8 @@ async function start() {
 
 async function check() {
   console.log('Building the extension and testing it in VS Code. This takes a few minutes …');
-  process.exitCode = (await run(process.execPath, ['scripts/hosts/e2e.mjs', '--only', 'drive'], { show: true })).code;
+  const env = { ...process.env, KUBELAB_SCREENSHOTS: 'all' };
+  const words = ['scripts/hosts/playwright.mjs', 'vscode/editor/first-apply'];
+  process.exitCode = (await run(process.execPath, words, { env, show: true })).code;
   console.log('Screenshots: out/screenshots');
 }

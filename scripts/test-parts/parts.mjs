@@ -20,7 +20,8 @@ const COURSE = ['features/course/', 'features/exam/', 'testing/answers/'];
 
 const unit = (kind, paths = [], except = []) =>
   ['test-parts/unit.mjs', ...paths, `--${kind}`, '--slice', ...except.map((path) => `--except=${path}`)].join(' ');
-const vscode = (only) => `hosts/e2e.mjs --packaged --no-screenshots --lean --slice --only ${only}`;
+const vscode = (name) =>
+  `hosts/playwright.mjs --built --slice --output=out/test-results/vscode-${name} extension/test/vscode/${name}`;
 
 function web(name, paths, except = []) {
   const leftOut = except.flatMap((path) => testFiles([path], ['browser']));
@@ -39,11 +40,11 @@ export const PARTS = [
   part('vscode-journey', '.ci/run', ['build', 'VS Code'], vscode('journey')),
   part('web-journey', '.ci/run', ['build', 'Chromium'], web('web-journey', WEB_JOURNEY)),
 
-  part('vscode-editor', 'test:all', ['build', 'VS Code'], vscode('drive')),
-  part('vscode-hosts', 'test:all', ['build', 'VS Code'], vscode('host,app,folder,objects,palette,web,restricted')),
-  part('vscode-course', 'test:all', ['build', 'VS Code'], vscode('lesson,home,project,exam')),
+  part('vscode-editor', 'test:all', ['build', 'VS Code'], vscode('editor')),
+  part('vscode-hosts', 'test:all', ['build', 'VS Code'], vscode('hosts')),
+  part('vscode-course', 'test:all', ['build', 'VS Code'], vscode('course')),
   part('vscode-screens', 'test:all', ['build', 'VS Code'], vscode('screens')),
-  part('vscode-reloads', 'test:all', ['build', 'VS Code'], vscode('keep,life,reinstall')),
+  part('vscode-reloads', 'test:all', ['build', 'VS Code'], vscode('reloads')),
   part('web-screens', 'test:all', ['build', 'Chromium'], web('web-screens', [], WEB_OTHERS)),
   part(
     'web-storage',

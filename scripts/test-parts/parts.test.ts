@@ -1,7 +1,7 @@
 // Tests that the table of parts leaves no test out.
 import { expect, test } from 'vitest';
 import { readChoice, testFiles } from '../lib/test-files.mjs';
-import { readSource } from '../tidy/sources.ts';
+import { listFiles } from '../tidy/sources.ts';
 import { type Part, PARTS } from './parts.mjs';
 
 const argumentsOf = (script: string, parts: readonly Part[]): readonly string[][] =>
@@ -25,9 +25,9 @@ test('.ci/run always runs all written cases', () => {
   expect(testFiles([], ['slow']).filter((file) => !files.includes(file))).toEqual([]);
 });
 
-test('each usual window of npm run tool -- e2e belongs to exactly one part', () => {
-  const table = /^const usualParts = \{$[^]*?^\};$/m.exec(readSource('scripts/hosts/e2e.mjs').text)?.[0] ?? '';
-  const usual = table.match(/(?<=^ {2})\w+(?=[:,])/gm) ?? [];
-  const inParts = argumentsOf('hosts/e2e.mjs', PARTS).flatMap((words) => words.at(-1)?.split(',') ?? []);
-  expect(inParts.toSorted()).toEqual(usual.toSorted());
+test('each test in VS Code belongs to exactly one part, except those that run only on request', () => {
+  const specs = listFiles().filter((file) => file.endsWith('.spec.ts') && !file.includes('/on-request/'));
+  const paths = argumentsOf('hosts/playwright.mjs', PARTS).flat();
+  expect(specs.filter((file) => paths.filter((path) => file.startsWith(path)).length !== 1)).toEqual([]);
+  expect(specs.length).toBeGreaterThan(10);
 });

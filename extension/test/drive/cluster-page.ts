@@ -73,6 +73,12 @@ export function card(frame: Frame, words: string | RegExp): Locator {
   return frame.locator('kl-card .card').filter({ hasText: words });
 }
 
+export function untilAnswer(page: Page, words: RegExp): Promise<void> {
+  return clusterPage(page).then((frame) =>
+    frame.locator('.card-sentence').filter({ hasText: words }).first().waitFor(),
+  );
+}
+
 export function barButton(frame: Frame, name: string): Locator {
   return frame.locator('.time-bar').getByRole('button', { name, exact: true });
 }

@@ -4,26 +4,26 @@ import path from 'node:path';
 import type { Frame, Locator } from 'playwright-core';
 import { barButton } from './cluster-page.ts';
 import { untilDrawn } from './drawn.ts';
-import type { StepContext } from './step.ts';
+import type { VscodeWindow } from './vscode-window.ts';
 
 /** NAME.txt lists the frames for ffmpeg. */
 export class Film {
-  readonly #context: StepContext;
+  readonly #vscode: VscodeWindow;
   readonly #name: string;
   readonly #entries: string[] = [];
 
-  constructor(context: StepContext, name: string) {
-    this.#context = context;
+  constructor(vscode: VscodeWindow, name: string) {
+    this.#vscode = vscode;
     this.#name = name;
   }
 
   async frame(seconds: number): Promise<void> {
     const name = `${this.#name}-${this.#entries.length}`;
-    await takePicture(this.#context, name);
+    await takePicture(this.#vscode, name);
     this.#entries.push(`file ${name}.png\nduration ${seconds}\n`);
     // ffmpeg ignores the duration of the last file.
     writeFileSync(
-      path.join(this.#context.screenshots, `${this.#name}.txt`),
+      path.join(this.#vscode.screenshots, `${this.#name}.txt`),
       `${this.#entries.join('')}file ${name}.png\n`,
     );
   }
@@ -59,7 +59,7 @@ export class Film {
   }
 }
 
-export async function takePicture({ page, shoot }: StepContext, name: string): Promise<void> {
+export async function takePicture({ page, shoot }: VscodeWindow, name: string): Promise<void> {
   // Nothing in the middle of the activity bar has a tooltip.
   await page.mouse.move(20, 450);
   await untilDrawn(page);

@@ -7,7 +7,7 @@ import { parse } from 'yaml';
 import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 import type { PathFile } from '../../../lab-cluster/features/paths/course-types.ts';
 import { untilDrawn } from './drawn.ts';
-import type { StepContext } from './step.ts';
+import type { VscodeWindow } from './vscode-window.ts';
 import { openSideBar, until, webview } from './workbench-actions.ts';
 
 interface LessonText {
@@ -151,7 +151,7 @@ export function untilTabs(page: Page, expected: readonly string[]): Promise<unkn
  * Fails if axe finds a fault on the lesson page, or if the page scrolls sideways. Then takes a screenshot of the
  * window.
  */
-export async function inspect({ page, shoot }: StepContext, name: string): Promise<void> {
+export async function inspect({ page, shoot }: VscodeWindow, name: string): Promise<void> {
   const frame = await lessonPage(page);
   await untilDrawn(page);
   await shoot(`lesson-${name}`);

@@ -5,136 +5,110 @@ import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { card, clusterPage, pastBar, pauseAtStep, readyPods, returnToLive } from './cluster-page.ts';
 import { Film, takePicture } from './film.ts';
-import { typeInTerminal as typeInPanel, untilTerminal } from './inside-containers.ts';
 import { startFirstLesson } from './home.ts';
 import { lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
-import { applyNew } from './screens.ts';
+import { typeInPanel, untilTerminal } from './panel-terminal.ts';
 import { SHOP } from './shop.ts';
-import type { Step } from './step.ts';
+import { applyNew } from './starting-states.ts';
+import type { VscodeWindow } from './vscode-window.ts';
 import { clickLens, codeLens, hoverText, runCommand } from './workbench-actions.ts';
 
-export const pictures: readonly Step[] = [
-  {
-    name: 'first-lesson: from the first task to the pass',
-    async act(context) {
-      const { page } = context;
-      await page.setViewportSize({ width: 1080, height: 760 });
-      await runCommand(page, 'Open the Course');
-      await startFirstLesson(page);
-      await hideSideBar(page);
-      await recordFirstLesson(page, new Film(context, 'first-lesson'));
-    },
+/** They are taken in this order, in one window. */
+export const pictures: Readonly<Record<string, (vscode: VscodeWindow) => Promise<void>>> = {
+  async 'first-lesson: from the first task to the pass'(vscode) {
+    const { page } = vscode;
+    await page.setViewportSize({ width: 1080, height: 760 });
+    await runCommand(page, 'Open the Course');
+    await startFirstLesson(page);
+    await hideSideBar(page);
+    await recordFirstLesson(page, new Film(vscode, 'first-lesson'));
   },
-  {
-    name: 'lesson: a question before the scheduler decides',
-    async act(context) {
-      const { page } = context;
-      await page.setViewportSize({ width: 1280, height: 760 });
-      await startLesson(page, 'lessons', 5);
-      const lesson = await lessonPage(page);
-      await hideSideBar(page);
-      await clickLens(page, 'Apply');
-      await lesson
-        .getByRole('radio')
-        .or(lesson.getByRole('button', { name: 'Next task' }))
-        .first()
-        .waitFor();
-      if ((await lesson.getByRole('radio').count()) === 0) await press(lesson, 'Next task');
-      await lesson.getByRole('radio').nth(1).check();
-      await returnToLive(await clusterPage(page));
-      await codeLens(page, 'not in the cluster').waitFor({ state: 'hidden' });
-      await takePicture(context, 'lesson');
-    },
+  async 'lesson: a question before the scheduler decides'(vscode) {
+    const { page } = vscode;
+    await page.setViewportSize({ width: 1280, height: 760 });
+    await startLesson(page, 'lessons', 5);
+    const lesson = await lessonPage(page);
+    await hideSideBar(page);
+    await clickLens(page, 'Apply');
+    await lesson
+      .getByRole('radio')
+      .or(lesson.getByRole('button', { name: 'Next task' }))
+      .first()
+      .waitFor();
+    if ((await lesson.getByRole('radio').count()) === 0) await press(lesson, 'Next task');
+    await lesson.getByRole('radio').nth(1).check();
+    await returnToLive(await clusterPage(page));
+    await codeLens(page, 'not in the cluster').waitFor({ state: 'hidden' });
+    await takePicture(vscode, 'lesson');
   },
-  {
-    name: 'drill: a broken cluster, with goals and points',
-    async act(context) {
-      const { page } = context;
-      await page.setViewportSize({ width: 1280, height: 830 });
-      await startLesson(page, 'drills', 1);
-      await (await clusterPage(page)).getByText('During a drill').waitFor();
-      await typeInTerminal(page, 'kubectl get pods');
-      await page.locator('.xterm-rows').getByText('STATUS').waitFor();
-      await takePicture(context, 'drill');
-    },
+  async 'drill: a broken cluster, with goals and points'(vscode) {
+    const { page } = vscode;
+    await page.setViewportSize({ width: 1280, height: 830 });
+    await startLesson(page, 'drills', 1);
+    await (await clusterPage(page)).getByText('During a drill').waitFor();
+    await typeInTerminal(page, 'kubectl get pods');
+    await page.locator('.xterm-rows').getByText('STATUS').waitFor();
+    await takePicture(vscode, 'drill');
   },
-  {
-    name: 'first-apply: the replay of the sample, its sequence diagram, and a request to its Service',
-    async act(context) {
-      const { page } = context;
-      await runCommand(page, 'Stop Cluster');
-      await runCommand(page, 'View: Close All Editor Groups');
-      await hideSideBar(page);
-      await page.setViewportSize({ width: 1160, height: 760 });
-      await runCommand(page, 'Open a Sample Manifest');
-      await codeLens(page, 'Apply File').first().waitFor();
-      await runCommand(page, 'Kubelab: Start Cluster');
-      await runCommand(page, 'Open Cluster View');
-      await recordFirstApply(page, new Film(context, 'first-apply'));
-    },
+  async 'first-apply: the replay of the sample, its sequence diagram, and a request to its Service'(vscode) {
+    const { page } = vscode;
+    await runCommand(page, 'Stop Cluster');
+    await runCommand(page, 'View: Close All Editor Groups');
+    await hideSideBar(page);
+    await page.setViewportSize({ width: 1160, height: 760 });
+    await runCommand(page, 'Open a Sample Manifest');
+    await codeLens(page, 'Apply File').first().waitFor();
+    await runCommand(page, 'Kubelab: Start Cluster');
+    await runCommand(page, 'Open Cluster View');
+    await recordFirstApply(page, new Film(vscode, 'first-apply'));
   },
-  {
-    name: 'cluster-view: the step in which the scheduler chooses a node',
-    async act(context) {
-      const cluster = await clusterPage(context.page);
-      await cluster.locator('.time-bar').getByTitle('apply first-app.yaml').click();
-      await cluster.locator('.time-bar .step[data-number="6"]').click();
-      await card(cluster, 'The scheduler chose').waitFor();
-      await takePicture(context, 'cluster-view');
-    },
+  async 'cluster-view: the step in which the scheduler chooses a node'(vscode) {
+    const cluster = await clusterPage(vscode.page);
+    await cluster.locator('.time-bar').getByTitle('apply first-app.yaml').click();
+    await cluster.locator('.time-bar .step[data-number="6"]').click();
+    await card(cluster, 'The scheduler chose').waitFor();
+    await takePicture(vscode, 'cluster-view');
   },
-  {
-    name: 'terminal: kubectl beside the live cluster',
-    async act(context) {
-      const { page } = context;
-      await returnToLive(await clusterPage(page));
-      await runCommand(page, 'Open a Terminal');
-      await untilTerminal(page, '$');
-      await typeInPanel(page, 'kubectl get pods -o wide\n', 'NOMINATED');
-      await takePicture(context, 'terminal');
-    },
+  async 'terminal: kubectl beside the live cluster'(vscode) {
+    const { page } = vscode;
+    await returnToLive(await clusterPage(page));
+    await runCommand(page, 'Open a Terminal');
+    await untilTerminal(page, '$');
+    await typeInPanel(page, 'kubectl get pods -o wide\n', 'NOMINATED');
+    await takePicture(vscode, 'terminal');
   },
-  {
-    name: 'fault: the forecast, and the node that is switched off',
-    async act(context) {
-      const { page } = context;
-      await typeInPanel(page, 'clear; kubelab fault apply switch-off node-1\n', 'evicted');
-      await (await clusterPage(page)).getByRole('button', { name: 'Skip ahead' }).first().waitFor();
-      await takePicture(context, 'fault');
-    },
+  async 'fault: the forecast, and the node that is switched off'(vscode) {
+    const { page } = vscode;
+    await typeInPanel(page, 'clear; kubelab fault apply switch-off node-1\n', 'evicted');
+    await (await clusterPage(page)).getByRole('button', { name: 'Skip ahead' }).first().waitFor();
+    await takePicture(vscode, 'fault');
   },
-  {
-    name: 'application: a broken link, beside its line',
-    async act(context) {
-      const { page, folder } = context;
-      await runCommand(page, 'Terminal: Kill All Terminals');
-      await runCommand(page, 'View: Close All Editor Groups');
-      await runCommand(page, 'Reset Cluster');
-      await page.setViewportSize({ width: 1500, height: 720 });
-      mkdirSync(path.join(folder, 'shop'));
-      await applyNew(context, 'shop/shop.yaml', SHOP);
-      const cluster = await clusterPage(page, 'Application');
-      await codeLens(page, '1/1 ready').first().waitFor();
-      await codeLens(page, 'has no endpoints').first().waitFor();
-      await card(cluster, 'cache').waitFor();
-      await cluster.locator('[data-problem]').first().waitFor();
-      await takePicture(context, 'application');
-    },
+  async 'application: a broken link, beside its line'(vscode) {
+    const { page, folder } = vscode;
+    await runCommand(page, 'Terminal: Kill All Terminals');
+    await runCommand(page, 'View: Close All Editor Groups');
+    await runCommand(page, 'Reset Cluster');
+    await page.setViewportSize({ width: 1500, height: 720 });
+    mkdirSync(path.join(folder, 'shop'));
+    await applyNew(vscode, 'shop/shop.yaml', SHOP);
+    const cluster = await clusterPage(page, 'Application');
+    await codeLens(page, '1/1 ready').first().waitFor();
+    await codeLens(page, 'has no endpoints').first().waitFor();
+    await card(cluster, 'cache').waitFor();
+    await cluster.locator('[data-problem]').first().waitFor();
+    await takePicture(vscode, 'application');
   },
-  {
-    name: 'editor: a misspelt field',
-    async act(context) {
-      const { page } = context;
-      await runCommand(page, 'Stop Cluster');
-      await runCommand(page, 'View: Close All Editor Groups');
-      await runCommand(page, 'Terminal: Kill All Terminals');
-      await page.setViewportSize({ width: 1000, height: 520 });
-      await runCommand(page, 'Open a Sample with a Typo');
-      await hoverText(page, 'replcas', 'has no');
-      await context.shoot('editor');
-    },
+  async 'editor: a misspelt field'(vscode) {
+    const { page } = vscode;
+    await runCommand(page, 'Stop Cluster');
+    await runCommand(page, 'View: Close All Editor Groups');
+    await runCommand(page, 'Terminal: Kill All Terminals');
+    await page.setViewportSize({ width: 1000, height: 520 });
+    await runCommand(page, 'Open a Sample with a Typo');
+    await hoverText(page, 'replcas', 'has no');
+    await vscode.shoot('editor');
   },
-];
+};
 
 async function recordFirstLesson(page: Page, film: Film): Promise<void> {
   const [lesson, cluster] = [await lessonPage(page), await clusterPage(page)];

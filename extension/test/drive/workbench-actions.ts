@@ -80,6 +80,13 @@ export async function closeList(page: Page): Promise<void> {
   await list.waitFor({ state: 'hidden' });
 }
 
+export async function reload(page: Page): Promise<void> {
+  const loaded = page.waitForEvent('load');
+  await runCommand(page, 'Developer: Reload Window');
+  await loaded;
+  await page.locator('.part.statusbar .statusbar-item').first().waitFor();
+}
+
 /** Opens a file of the workspace by the end of its path. */
 export async function openFile(page: Page, name: string): Promise<void> {
   // VS Code's search has a stale list of files at first, so it finds a new file only by its whole path.

@@ -3,21 +3,29 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { sampleSeeds } from '../../../lab-cluster/testing/slice.ts';
-import { reload } from '../drive/saved-cluster.ts';
-import { closeTab, runCommand, until, webviews } from '../drive/workbench-actions.ts';
+import { closeTab, reload, runCommand, until, webviews } from '../drive/workbench-actions.ts';
 import { liveLong } from './long-life.ts';
 import { Screen, type View } from './screen.ts';
 
-interface Vscode {
+/** A VS Code that can be ended and started again with the same profile. */
+export interface LastingVscode {
   /** The workspace of the first window. */
   readonly folder: string;
-  readonly openWindow: () => Promise<Page>;
+  readonly otherFolder: string;
+  readonly home: string;
+  readonly userData: string;
+  /** The extension's global storage. */
+  readonly storage: string;
+  readonly openWindow: (folder?: string) => Promise<Page>;
+  readonly pages: () => readonly Page[];
   readonly quit: () => Promise<void>;
+  readonly install: () => Promise<void>;
+  readonly uninstall: () => Promise<void>;
 }
 
 const MARKS = { home: 'nav.top-bar', lesson: 'main.page:not(.exam)', exam: 'main.exam' };
 
-export function liveInVscode({ folder, openWindow, quit }: Vscode): Promise<void> {
+export function liveInVscode({ folder, openWindow, quit }: LastingVscode): Promise<void> {
   const [seed = 1] = sampleSeeds('life in VS Code', 1);
   const pages: Page[] = [];
   const profile = {
