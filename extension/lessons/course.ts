@@ -646,7 +646,10 @@ export class Course implements vscode.Disposable {
     );
     const [{ index, all: entries }, { learner, records }] = [this.#catalog, this.progress];
     const [path, nextId] = [chosenPath(index, learner), whereToContinue(index, learner)?.step.recordId];
-    this.tree.update({ entries, records, path, nextId, running, exams: this.exams.rows });
+    this.tree.update(
+      { entries, records, path, nextId, running, exams: this.exams.rows },
+      { isArranging: this.#isStarting },
+    );
   }
 
   #prepareLikelyStart(): void {

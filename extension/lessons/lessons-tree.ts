@@ -17,26 +17,21 @@ export class LessonsTree {
   readonly #view: vscode.TreeView<LessonRow>;
   readonly #refresh: () => void;
   #revealed: string | undefined;
+  #hasNewRows = false;
 
   constructor(view: vscode.TreeView<LessonRow>, refresh: () => void) {
     this.#view = view;
     this.#refresh = refresh;
   }
 
-  update(facts: RowFacts): void {
+  update(facts: RowFacts, { isArranging }: { readonly isArranging: boolean }): void {
     const rows = lessonRows(facts);
     this.#view.message = progressText(facts);
-    if (JSON.stringify(rows) === JSON.stringify(this.rows)) return;
-    const isFirst = this.rows.length === 0;
-    this.rows = rows;
-    // The view asks for the first rows by itself.
-    if (!isFirst || this.#view.visible) this.#refresh();
-    const current = flat(rows).findLast(({ isCurrent }) => isCurrent);
-    if (current === undefined || current.id === this.#revealed || !this.#view.visible || facts.running === undefined)
-      return;
-    this.#revealed = current.id;
-    // It fails if the rows change again meanwhile. The next update then reveals its own row.
-    this.#view.reveal(current).then(undefined, () => undefined);
+    if (JSON.stringify(rows) !== JSON.stringify(this.rows)) this.#replaceRows(rows);
+    // VS Code reveals a row a moment later, and would then reopen a side bar that was closed to make room.
+    if (!this.#hasNewRows || isArranging) return;
+    this.#hasNewRows = false;
+    if (facts.running !== undefined) this.#revealCurrent();
   }
 
   item({ id, label, description, mark, tooltip, opens, runs, children, isCurrent }: LessonRow): vscode.TreeItem {
@@ -62,6 +57,22 @@ export class LessonsTree {
 
   parent({ id }: LessonRow): LessonRow | undefined {
     return flat(this.rows).find(({ children }) => children?.some((child) => child.id === id));
+  }
+
+  #replaceRows(rows: readonly LessonRow[]): void {
+    const isFirst = this.rows.length === 0;
+    this.rows = rows;
+    this.#hasNewRows = true;
+    // The view asks for the first rows by itself.
+    if (!isFirst || this.#view.visible) this.#refresh();
+  }
+
+  #revealCurrent(): void {
+    const current = flat(this.rows).findLast(({ isCurrent }) => isCurrent);
+    if (current === undefined || current.id === this.#revealed || !this.#view.visible) return;
+    this.#revealed = current.id;
+    // It fails if the rows change again meanwhile. The next update then reveals its own row.
+    this.#view.reveal(current).then(undefined, () => undefined);
   }
 }
 
