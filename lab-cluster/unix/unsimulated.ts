@@ -11,7 +11,12 @@ export type Unsimulated =
   /**
    * A program runs without some of its options, so nothing has checked their values. `text` is the note for the user.
    */
-  | { readonly type: 'options'; readonly names: readonly string[]; readonly text: string };
+  | { readonly type: 'options'; readonly names: readonly string[]; readonly text: string }
+  /**
+   * A server has read its configuration, and accepts these directives without following them. With `file`, the names
+   * are words of that file, which may be secret. Without `names`, it couldn't read the file.
+   */
+  | { readonly type: 'directives'; readonly names: readonly string[] | undefined; readonly file?: string };
 
 /**
  * Why a placeholder listens where it does. `settings`: its command line or a variable names the port.
@@ -49,13 +54,18 @@ export function keepFact(facts: Unsimulated[], fact: Unsimulated): void {
     else if (fact.listens !== undefined) facts[index] = fact;
     return;
   }
+  if (fact.type === 'directives') {
+    const kept = facts.filter(({ type }) => type === 'directives').map((each) => JSON.stringify(each));
+    if (kept.length < MAX_FACTS && !kept.includes(JSON.stringify(fact))) facts.push(fact);
+    return;
+  }
   const text = fact.text.trim().slice(0, MAX_CHARACTERS);
   const kept = facts.flatMap((each) => (each.type === fact.type ? [each.text] : []));
   if (kept.length < MAX_FACTS && !kept.includes(text)) facts.push({ ...fact, text });
 }
 
 export function changesVerdict({ type }: Unsimulated): boolean {
-  return type !== 'options';
+  return type !== 'options' && type !== 'directives';
 }
 
 export function skippedOptionsFact(program: string, names: readonly string[]): Unsimulated {

@@ -182,7 +182,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       ...lab('components/apiserver/authz/permission.ts', 'components/apiserver/status-messages.ts'),
       ...lab('components/apiserver/authz/covers.ts', 'components/apiserver/authz/subject-index.ts'),
       ...lab('components/network/policy/peer-matches.ts', 'components/network/policy/policy-rules.ts'),
-      ...lab('components/network/current-failures.ts'),
+      ...lab('components/network/current-failures.ts', 'components/node/images/databases.ts'),
       ...['dns', 'dns-records', 'name-servers', 'policy/policy-state'].map(
         (name) => `lab-cluster/components/network/${name}.ts`,
       ),

@@ -130,8 +130,7 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
     lastWords: (pod, container) => lastWords(kernel, pod, container, timeUs ?? kernel.nowUs),
     startProblem: (pod, container) => startProblemOf(kernel, pod, container),
     containers: (pod) => slot(containers, pod, () => containersOf(kernel, pod, timeUs ?? kernel.nowUs)),
-    evidence: (pod) =>
-      slot(evidence, pod, () => evidenceOf(kernel, pod, (model ??= application.at(timeUs)).around.images)),
+    evidence: (pod) => slot(evidence, pod, () => evidenceOf(kernel, pod, (model ??= application.at(timeUs)).around)),
     listening: (pod) => (timeUs === undefined ? openPortsOf(kernel, pod) : pastPortsOf(kernel, pod, timeUs)),
     dateMs: kernel.calendar.dateUs(timeUs ?? kernel.nowUs) / 1000,
     activeFaults: () => faults.causes(timeUs),

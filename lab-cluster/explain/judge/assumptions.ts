@@ -14,11 +14,12 @@ import { workloadOf } from '../../manifests/application/workload.ts';
 import { withDistinctKind } from '../view-model/namesake.ts';
 import { mistakeIdentityOf } from './cause.ts';
 import { unprovenRestart } from './facts/pods/pod-restarted.ts';
-import { madeUpAnswers } from './made-up-answers.ts';
+import { madeUpAnswers } from './records/made-up-answers.ts';
 import { containerOf } from './mistakes.ts';
 import { containerNamed, ownedBy, podsBehind } from './owned-pods.ts';
 import { type Finding, isHarmless, type Remark, type WhySource } from './question.ts';
-import { type Assumed, placeholderAssumption, uncheckedSettings } from './recorded-assumptions.ts';
+import { type Assumed, uncheckedSettings } from './records/containers.ts';
+import { imageAssumptionsOf, startAssumptionsOf } from './records/start-assumptions.ts';
 import type { WhyAssumption } from './why-types.ts';
 import { despiteText, gapText, runAssumptions } from './wording/assumptions.ts';
 import { sentence } from './words.ts';
@@ -33,7 +34,7 @@ export function assumptionsOf(stored: KubeObject, source: WhySource): readonly A
   const parents = workloadOf(object) === undefined ? servicesBehind(object, application.around) : [object];
   const pods = parents.flatMap((parent) => samplePods(parent, source));
   const all = [
-    ...application.assumptionsOf(stored).map((assumption) => asRecorded(assumption, pods, source)),
+    ...startAssumptionsOf(stored, source),
     ...pods.flatMap((pod) => [...ofContainers(pod, source), ...uncheckedSettings(pod, source)]),
     ...madeUpAnswers(object, source),
     ...ofSettings(object, source),
@@ -54,33 +55,12 @@ function samplePods(parent: KubeObject, source: WhySource): readonly Pod[] {
   return [...samples.values()];
 }
 
-/** The model knows only that an image is unknown. The record of a container says what has run in its place. */
-function asRecorded(assumption: Assumption, pods: readonly Pod[], source: WhySource): Assumed {
-  const { name, object, path } = assumption;
-  if (name !== 'unknown-image' && name !== 'stand-in-image') return assumption;
-  const { around } = source.application();
-  const owner = around.topOwner(object).metadata.uid;
-  for (const pod of pods.filter((each) => around.topOwner(each).metadata.uid === owner)) {
-    const container = containerNamed(pod, containerOf(assumption));
-    if (container === undefined || container.image !== valueAt(object, path)) continue;
-    const recorded = placeholderAssumption(name, pod, container, source);
-    if (recorded !== undefined) return recorded;
-  }
-  return assumption;
-}
-
 /** The assumption that a controller which the simulation does not run looks after the object. */
 export function unsimulatedController(object: KubeObject, source: WhySource): Assumption | undefined {
-  return assumptionsAbout('operator', object, source)[0];
-}
-
-export function assumptionsAbout(
-  topic: Assumption['about'],
-  object: KubeObject,
-  source: WhySource,
-): readonly Assumption[] {
-  const all = source.application().assumptionsOf(object);
-  return all.filter(({ about }) => about === topic);
+  return source
+    .application()
+    .assumptionsOf(object)
+    .find(({ about }) => about === 'operator');
 }
 
 /** For a workload that has no problem now. */
@@ -162,7 +142,7 @@ function ofSettings(object: KubeObject, source: WhySource): readonly Assumed[] {
 }
 
 function ofContainers(pod: Pod, source: WhySource): readonly Assumed[] {
-  const unknown = assumptionsAbout('image', pod, source);
+  const unknown = imageAssumptionsOf(pod, source);
   const forgotten = (source.evidence?.(pod) ?? []).flatMap(({ name, gaps, isFromBeforeReload }) =>
     isFromBeforeReload ? [{ name, isPlaceholder: gaps.some(({ type }) => type === 'placeholder'), limits: [] }] : [],
   );

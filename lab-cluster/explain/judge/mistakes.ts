@@ -17,6 +17,8 @@ import { podsBehind } from './owned-pods.ts';
 import { type Finding, isHarmless, type WhySource } from './question.ts';
 import { outdatedPod } from './revisions/pod-revision.ts';
 import { isSameField, specFieldAt } from './revisions/spec-changes.ts';
+import type { StartGap } from '../../components/node/runtime/gap-types.ts';
+import { startAssumptionsOf } from './records/start-assumptions.ts';
 
 /** Probes and memory limits end a container only after a while, so it must have run this long to contradict them. */
 const PROVEN_MS = 300_000;
@@ -162,12 +164,17 @@ function isContradicted(mistake: Mistake, object: KubeObject, source: WhySource)
   const isYoung = pod.status.phase === 'Running' && source.dateMs - parseDateMs(pod.status.startTime ?? '') < PROVEN_MS;
   if (isYoung && mistake.stopsPod === 'later') return false;
   const container = containerOf(mistake);
-  const assumptions = source.application().assumptionsOf(pod);
+  const assumptions = startAssumptionsOf(pod, source);
   const isAssumed = assumptions.some((each) => container === undefined || containerOf(each) === container);
   const hasGaps =
-    source.evidence?.(pod).some(({ name, gaps }) => gaps.length > 0 && name === (container ?? name)) === true;
+    source.evidence?.(pod).some(({ name, gaps }) => gaps.some(isOfProgram) && name === (container ?? name)) === true;
   if (isAssumed || hasGaps) return false;
   return !source.containers(pod).some(({ name, isPlaceholder }) => isPlaceholder && name === (container ?? name));
+}
+
+/** The other gaps of a start have become assumptions, as far as they matter. */
+function isOfProgram({ type }: StartGap): boolean {
+  return type === 'placeholder' || type === 'feature' || type === 'options' || type === 'undescribed-tag';
 }
 
 /** The model predicts a closed port, and a pod listens there. */

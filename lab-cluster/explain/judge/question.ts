@@ -257,6 +257,8 @@ export interface RunningContainer {
 
 export interface ContainerEvidence {
   readonly name: string;
+  /** The image of that run. The pod may name another one by now. */
+  readonly image: string;
   /** A command runs in it. Otherwise its program is only described. */
   readonly isProcess: boolean;
   readonly gaps: readonly StartGap[];

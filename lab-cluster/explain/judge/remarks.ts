@@ -7,7 +7,7 @@ import { causeKey } from '../../manifests/application/cause-key.ts';
 import { settingsOf } from '../../manifests/application/container-settings.ts';
 import { imageOf } from '../../manifests/application/hazards/reading/image-facts.ts';
 import { mountAt, mountsOf } from '../../manifests/application/hazards/reading/mounts.ts';
-import { usualDataFolder } from '../../manifests/application/hazards/storage/database-folder.ts';
+import { usualDataFolder } from '../../components/node/images/databases.ts';
 import { loneDatabaseOf } from '../../manifests/application/lone-database.ts';
 import type { Mistake, Outcome } from '../../manifests/application/model-types.ts';
 import type { Surroundings } from '../../manifests/application/surroundings.ts';

@@ -5,6 +5,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import type { Application } from '../../manifests/application/application.ts';
 import { kindsWithPods } from '../../manifests/application/workload.ts';
+import { standInAssumptions } from '../judge/records/stand-ins.ts';
 import { podHealth } from './pod-health.ts';
 
 /** An answer may read all objects. So about this many are asked, divided by the number of all, but 20 at least. */
@@ -39,7 +40,9 @@ export function askedObjects(
   const running = written.filter((each) => !isSystem(each) && 'status' in each && !INERT.has(each.kind));
   const accounts = written.filter((each) => !isSystem(each) && each.kind === 'ServiceAccount');
   const addOns = written.filter((each) => isSystem(each) && 'status' in each);
-  const assumed = written.filter((each) => application.assumptionsOf(each).length > 0);
+  const assumed = written.filter(
+    (each) => application.assumptionsOf(each).length + standInAssumptions(each, application).length > 0,
+  );
   const others = new Set([
     ...faulty,
     ...waiting,

@@ -2,7 +2,6 @@
 // objects come from files, from the cluster, or from both. It computes only what is asked for, once.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { assumptionRules } from './assumptions/registry.ts';
-import { standInAssumptions } from './assumptions/stand-in.ts';
 import { mistakeOf } from './finding.ts';
 import { hazardRules } from './hazards/registry.ts';
 import { linkRules } from './links/registry.ts';
@@ -17,7 +16,7 @@ export interface Application {
   linksOf(object: KubeObject): readonly Link[];
   /** Its broken links, and then what is valid in it but will fail or can hang. Each has `object` as its object. */
   mistakesOf(object: KubeObject): readonly Mistake[];
-  /** What the simulation assumes about the object, and about those that its result depends on. */
+  /** What is assumed before any run. The judge adds what a run has recorded, so only its answer is complete. */
   assumptionsOf(object: KubeObject): readonly Assumption[];
   /** A sentence for each rule for links or mistakes that threw an exception. Such an object also gets an assumption. */
   bugsOf(object: KubeObject): readonly string[];
@@ -45,10 +44,7 @@ function faultsOf({ around: { objects }, linksOf, mistakesOf }: Application): nu
 function modelOf(around: Surroundings): Application {
   const linksOf = resultsOf(linkRules, around);
   const hazardsOf = resultsOf(wordedHazards, around);
-  const standIns: Rule<Assumption> = {
-    find: (object) => standInAssumptions(object, (each) => linksOf(each).found, around),
-  };
-  const assumptionsOf = resultsOf([...assumptionRules, standIns], around);
+  const assumptionsOf = resultsOf(assumptionRules, around);
   const bugsOf = (object: KubeObject): readonly string[] => [...linksOf(object).bugs, ...hazardsOf(object).bugs];
   return {
     around,

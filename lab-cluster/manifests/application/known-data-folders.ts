@@ -1,9 +1,9 @@
 // Finds the folders in which a known program keeps its data.
 import { resolvePath } from '../../components/node/images/conditions/start-paths.ts';
+import { usualDataFolder } from '../../components/node/images/databases.ts';
 import { imageVariable } from '../../components/node/images/versions.ts';
 import { settingsOf } from './container-settings.ts';
 import { imageOf } from './hazards/reading/image-facts.ts';
-import { usualDataFolder } from './hazards/storage/database-folder.ts';
 import { isPersistent, mountsOf } from './hazards/reading/mounts.ts';
 import type { Surroundings } from './surroundings.ts';
 import type { PlacedContainer, Workload } from './workload.ts';

@@ -2,11 +2,13 @@
 // Models generateContainerConfig of pkg/kubelet/kuberuntime/kuberuntime_container.go, and security_context.go.
 import type { Container, VolumeMount } from '../../../api/core/pod/spec/container.ts';
 import { restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
+import type { Volume } from '../../../api/core/pod/spec/volume.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { ContainerConfig, ContainerResources, CriImage, CriMount, CriUser } from '../runtime/cri.ts';
 import { containerSecurity } from './container-security.ts';
 import { probedPorts } from './container-probes.ts';
+import { MADE_UP_VALUE } from './env-files.ts';
 import { referenceExpander } from '../../../api/core/pod/variables/expansion.ts';
 import type { StartFailure } from './pass-facts.ts';
 import type { StartAction } from './pod-actions.ts';
@@ -49,6 +51,8 @@ export function containerConfig(
     ...containerResources(container),
   };
   if (probed.length > 0) config.probedPorts = probed;
+  const paths = probedPaths(container);
+  if (paths.length > 0) config.probedPaths = paths;
   if (init) config.isInit = true;
   if (hasOwnNetwork(pod)) config.hasOwnNetwork = true;
   if (user !== undefined) config.user = user;
@@ -60,6 +64,25 @@ export function containerConfig(
   if (container.terminationMessagePath !== undefined) config.terminationMessagePath = container.terminationMessagePath;
   if (container.terminationMessagePolicy === 'FallbackToLogsOnError') config.usesLogAsMessage = true;
   return config;
+}
+
+/**
+ * Tells the runtime where the variables of a container come from, so that it can record those that help or go unread.
+ */
+export function variableOrigins(
+  { env: written = [] }: Container,
+  env: ReadonlyMap<string, string>,
+  services: ReadonlyMap<string, string>,
+): Pick<ContainerConfig, 'ownVariables' | 'madeUpVariables'> {
+  if (env === services) return {};
+  const ownVariables = [...env.keys()].filter((name) => env.get(name) !== services.get(name));
+  const madeUp = written.filter(({ name, valueFrom }) => valueFrom?.fileKeyRef && env.get(name) === MADE_UP_VALUE);
+  return { ownVariables, ...(madeUp.length > 0 && { madeUpVariables: madeUp.map(({ name }) => name) }) };
+}
+
+function probedPaths({ startupProbe, readinessProbe, livenessProbe }: Container): readonly string[] {
+  const requests = [startupProbe, readinessProbe, livenessProbe].flatMap((probe) => probe?.httpGet ?? []);
+  return [...new Set(requests.map(({ path = '/' }) => path))];
 }
 
 /** Containers without variables of their own have the same map, and so share a list. */
@@ -106,14 +129,27 @@ function mountOf(
   expand: (text: string) => string,
 ): CriMount {
   const inside = subPathExpr === undefined ? subPath : expand(subPathExpr);
-  const image = spec.volumes?.find((volume) => volume.name === name)?.image?.reference;
+  const volume = spec.volumes?.find((each) => each.name === name);
+  const image = volume?.image?.reference;
+  const content = volume && contentOf(volume, spec);
   return {
     volume: name,
     path: mountPath,
     ...(image === undefined ? {} : { image }),
+    ...(content === undefined ? {} : { content }),
     ...(inside === undefined || inside === '' ? {} : { subPath: inside }),
     ...(readOnly === true ? { isReadOnly: true } : {}),
   };
+}
+
+function contentOf(volume: Volume, { containers, initContainers = [] }: Pod['spec']): CriMount['content'] {
+  if ((volume.configMap ?? volume.secret ?? volume.projected) !== undefined) return 'objects';
+  if (volume.downwardAPI !== undefined) return 'scratch';
+  if (volume.emptyDir === undefined) return undefined;
+  const users = [...initContainers, ...containers].filter(({ volumeMounts = [] }) =>
+    volumeMounts.some(({ name }) => name === volume.name),
+  );
+  return users.length > 1 ? 'shared' : 'scratch';
 }
 
 /** The container's settings override those of the pod. */

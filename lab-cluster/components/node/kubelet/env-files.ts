@@ -8,6 +8,8 @@ import { filesOf } from '../../../unix/files/volume-files.ts';
 import { podVolumes } from '../pod-volumes.ts';
 import { containerTable } from '../runtime/container-table.ts';
 
+export const MADE_UP_VALUE = 'kubelab-placeholder';
+
 type Found = { readonly ok: true; readonly value: string } | { readonly ok: false; readonly message: string };
 
 /** An empty value counts as missing. Even an optional variable needs a readable file. */
@@ -23,7 +25,7 @@ export function variableFromFile(
   const content = filesOf(volume, { nowS: 0 }).readFile(toBytes(file));
   const value = content.ok ? valueInEnvFile(toText(content.value), key) : undefined;
   if (value || (value === '' && optional === true)) return { ok: true, value };
-  if (hasUnknownWriter(machine, uid, volumeName)) return { ok: true, value: 'kubelab-placeholder' };
+  if (hasUnknownWriter(machine, uid, volumeName)) return { ok: true, value: MADE_UP_VALUE };
   const onNode = `/var/lib/kubelet/pods/${uid}/volumes/kubernetes.io~empty-dir/${volumeName}${file}`;
   return {
     ok: false,

@@ -14,7 +14,7 @@ import { noteDeadline } from '../../../base/sim/deadlines.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { goDuration } from '../../../base/text/duration.ts';
 import type { CriContainer, CriSandbox } from '../runtime/cri.ts';
-import { assumedUser, containerConfig, containerResources, rootProblem } from './container-config.ts';
+import { assumedUser, containerConfig, containerResources, rootProblem, variableOrigins } from './container-config.ts';
 import { makeEnvironment } from './environment.ts';
 import { processTarget } from './ephemeral-containers.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
@@ -91,7 +91,11 @@ export function* startContainer(
   );
   const config = Object.assign(
     containerConfig(pod, { container, init }, withDeviceVariables(environment.env, worker, container), attempt, groups),
-    { ...target, ...assumedUser(pod, container, image.image) },
+    {
+      ...target,
+      ...assumedUser(pod, container, image.image),
+      ...variableOrigins(container, environment.env, services),
+    },
     continuesReady(sim.machine, worker.uid, container.name) && { isWarm: true },
     { oomScoreAdjust: oomScoreAdjust(pod, container, capacityOf(kubelet.settings, kubelet.options.capacity).memory) },
   );

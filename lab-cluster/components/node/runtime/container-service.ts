@@ -6,7 +6,7 @@ import type { Context, Micros } from '../../../base/sim/sim.ts';
 import { ownOptions } from '../images/conditions/start-paths.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
 import { recordInPod, findInPod } from '../pod-records.ts';
-import { freezeSubPaths } from '../pod-volumes.ts';
+import { freezeSubPaths, podVolumes } from '../pod-volumes.ts';
 import { builtImageProblem, plannedEntry, withImageSettings } from './built-entry.ts';
 import { definitionFor, endComponent, startComponent } from './component-process.ts';
 import { createSystem, openSystem, systemsOf } from './container-systems.ts';
@@ -107,7 +107,14 @@ export function createContainer(
       argv: entry.argv,
       isProcess: entry.program === undefined,
       program: entry.program ?? NO_SERVER,
-      gaps: start?.met?.effect === 'exit' ? [] : startGapsOf(definition, config, entry),
+      gaps: startGapsOf({
+        image: definition,
+        asked,
+        config,
+        entry: start?.met?.effect === 'exit' ? undefined : entry,
+        hasUnknownFiles: ({ volume }) =>
+          podVolumes(sim.machine).get(`${sandbox.config.podUid}/${volume}`)?.hasUnknownFiles === true,
+      }),
       ...(start !== undefined && (start.problem !== undefined || entry.program === undefined) && { start }),
       cause: span,
     };

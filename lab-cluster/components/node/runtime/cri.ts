@@ -74,10 +74,16 @@ export interface ContainerConfig extends ContainerResources {
   readonly command: readonly string[];
   readonly args: readonly string[];
   readonly env: readonly { readonly name: string; readonly value: string }[];
+  /** The names of the variables that the pod sets itself. The others are those of Services and devices. */
+  readonly ownVariables?: readonly string[];
+  /** The kubelet has made up the values of these variables, because a placeholder wrote no file with them. */
+  readonly madeUpVariables?: readonly string[];
   /** The TCP ports that the container declares. An image without an image file listens on them. */
   readonly ports: readonly number[];
   /** The ports that its probes and hooks call. That alone opens none of them. */
   readonly probedPorts?: readonly number[];
+  /** The paths that its HTTP probes ask for. */
+  readonly probedPaths?: readonly string[];
   /** The TCP ports of EXPOSE, if the container runs the usual program of a Dockerfile. */
   readonly exposedPorts?: readonly number[];
   /** No other container uses the same network. */
@@ -121,6 +127,11 @@ export interface CriMount {
   readonly path: string;
   /** The image of an image volume. The runtime makes such a volume itself. */
   readonly image?: string;
+  /**
+   * `objects`: the files of ConfigMaps or Secrets. `shared`: an emptyDir that another container can fill. `scratch`:
+   * any other emptyDir, or the pod's own fields. Absent for a disk, a folder of the node and an image.
+   */
+  readonly content?: 'objects' | 'shared' | 'scratch';
   readonly subPath?: string;
   readonly isReadOnly?: boolean;
 }

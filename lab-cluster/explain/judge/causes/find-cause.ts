@@ -1,7 +1,7 @@
 // Step 2 of a question: finds the cause of what was observed, and decides the verdict.
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { assumptionsOfAnswer, restartAssumptions } from '../assumptions.ts';
-import type { Assumed } from '../recorded-assumptions.ts';
+import type { Assumed } from '../records/containers.ts';
 import { located } from '../cause-of-finding.ts';
 import { type Cause, chainOf } from '../cause.ts';
 import type { GatheredFacts } from '../facts/gather-facts.ts';

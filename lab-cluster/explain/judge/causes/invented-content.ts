@@ -4,12 +4,12 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { INVENTED } from '../../../api/shared/object/stand-in.ts';
 import { ANSWER_CAUSES } from '../../../base/causes/catalogue.ts';
 import { type Application, createApplication } from '../../../manifests/application/application.ts';
-import { basisOf } from '../../../manifests/application/assumptions/stand-in.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import { isSameMistake, mistakeIdentityOf } from '../cause.ts';
 import { reports } from '../kubernetes-messages.ts';
 import { factsChain, type Finding, isHarmless, type WhySource } from '../question.ts';
+import { basisOf } from '../records/stand-ins.ts';
 import { examinedCauses } from '../wording/examined.ts';
 
 /** No content of a stand-in leads to these. */
@@ -22,7 +22,7 @@ export function blamedStandIn(finding: Finding, object: KubeObject, source: WhyS
   const { symptom } = finding;
   if (finding.isAssumed || isHarmless(finding) || OTHER_SYMPTOMS.test(symptom?.kind ?? '')) return undefined;
   const application = source.application();
-  const basis = basisOf(object, application.linksOf, application.around);
+  const basis = basisOf(object, application);
   const isAboutRights =
     symptom?.kind === 'forbidden' ||
     finding.cause === 'access-denied' ||

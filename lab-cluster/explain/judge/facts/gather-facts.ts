@@ -3,7 +3,7 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { withDistinctKind } from '../../view-model/namesake.ts';
 import { assumptionsOf } from '../assumptions.ts';
-import type { Assumed } from '../recorded-assumptions.ts';
+import type { Assumed } from '../records/containers.ts';
 import { type Ask, type Finding, hasRecovered, isHarmless, type WhySource } from '../question.ts';
 import { questions } from './registry.ts';
 

@@ -5,7 +5,8 @@ import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { say, strong } from '../../request-flow/wording.ts';
-import { assumptionsAbout, assumptionsOf } from '../assumptions.ts';
+import { assumptionsOf } from '../assumptions.ts';
+import { imageAssumptionsOf } from '../records/start-assumptions.ts';
 import { whyOf } from '../why.ts';
 import {
   cite,
@@ -137,7 +138,7 @@ function silentPod(
   const why = pod && whyOf(call.source, pod);
   const problem = why?.isProblem === true ? why.short?.headline : undefined;
   // Of several containers without ports, kubelab cannot tell which one is the server.
-  const hasUnknownImage = pod !== undefined && assumptionsAbout('image', pod, call.source).length > 0;
+  const hasUnknownImage = pod !== undefined && imageAssumptionsOf(pod, call.source).length > 0;
   if (hasUnknownImage && !problem && declaredPorts(pod).length === 0 && pod.spec.containers.length > 1)
     return {
       blames: 'unknown',

@@ -1,8 +1,16 @@
 // The words for the assumptions that only the running cluster shows.
+import { listed } from '../../../base/text/phrases.ts';
+import { harmful } from '../../../base/text/repair-harm.ts';
 import { DESCRIBE_IMAGE } from '../../../manifests/application/assumptions/known-image.ts';
 import { defineAssumptions } from '../../../manifests/application/assumptions/wording/define.ts';
+import { type Demand, demandText } from '../../../manifests/application/assumptions/wording/programs.ts';
 import { type Diagnosed, wordsOf } from '../diagnosis.ts';
 import { inNamespace, quoted } from '../words.ts';
+
+const TRY_IT = 'Try these settings with the real image';
+
+type Names = readonly string[];
+type OfImage<Evidence> = Evidence & { readonly image: string | undefined };
 
 export const runAssumptions = defineAssumptions({
   endedOnce: ({ container }: { container: string }) => ({
@@ -25,6 +33,40 @@ export const runAssumptions = defineAssumptions({
     text: `kubelab knows only other tags of ${image}, and assumes that this one behaves like them`,
     next: DESCRIBE_IMAGE,
   }),
+  unreadSettings({
+    image,
+    ...unread
+  }: OfImage<Partial<Record<'options' | 'files' | 'directives' | 'variables', Names>>>) {
+    const ignored = [
+      ...named('option', unread.options),
+      ...(unread.files ?? []).map((folder) => `the configuration in ${folder}`),
+      ...named('directive', unread.directives),
+      ...named('variable', unread.variables),
+    ];
+    return {
+      text: `the simulated ${image} ignores ${listed(ignored)}, and kubelab assumes that the real program works with these settings`,
+      next: TRY_IT,
+    };
+  },
+  untestedDemands: ({ image, demands }: OfImage<{ demands: readonly Demand[] }>) => ({
+    text: `kubelab assumes that the real program of ${image} ${listed(demands.map(demandText))}`,
+    next: TRY_IT,
+  }),
+  unsimulatedData: ({ image, folder }: OfImage<{ folder: string }>) => ({
+    text: `kubelab does not simulate the data of ${image}, and assumes that it may be lost with the pod, because no claim holds it`,
+    next: harmful('deletes-data', `To keep future data, mount a PersistentVolumeClaim at ${folder}`).text,
+  }),
+  imageVolume: ({ image, volume }: OfImage<{ volume: string }>) => ({
+    text: `kubelab does not know the files of ${image} in volume ${volume}, and assumes that it can be pulled and has those that the pod names`,
+    next: DESCRIBE_IMAGE,
+  }),
+  madeUpVariable: ({ key, file, variable }: Record<'key' | 'file' | 'variable', string>) => ({
+    text: `kubelab has made up a value for ${variable}, and assumes that the real pod writes ${key} to ${file}`,
+    next: DESCRIBE_IMAGE,
+  }),
+  /** A stand-in is stored with its description. */
+  annotated: ({ annotation }: { annotation: string }) => ({ text: annotation }),
+  specialNodes: ({ key }: { key: string }) => ({ text: `kubelab assumes that the cluster has nodes with ${key}` }),
   madeUpAnswer: ({ service }: { service: string }) => ({
     text: `kubelab doesn't run the program behind Service ${service}, and has made up its answers`,
     next: DESCRIBE_IMAGE,
@@ -41,4 +83,8 @@ export function gapText(finding: Diagnosed): string {
 
 export function despiteText(risk: Diagnosed): string {
   return `kubelab assumes that it works, although ${wordsOf(risk).because}`;
+}
+
+function named(noun: string, names: Names = []): Names {
+  return names.length === 0 ? [] : [`the ${noun}${names.length === 1 ? '' : 's'} ${listed(names)}`];
 }

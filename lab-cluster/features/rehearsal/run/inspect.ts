@@ -18,6 +18,7 @@ import { hasFinding, type Why } from '../../../explain/judge/why-types.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { ask } from '../../runner/ask.ts';
 import { isActiveCronJob } from '../../runner/watch/cron-jobs.ts';
+import { startAssumptionsOf } from '../../../explain/judge/records/start-assumptions.ts';
 
 interface Answer {
   readonly key: string;
@@ -125,6 +126,7 @@ function groupsByCause(
 
 function noteAssumptions(run: RehearsalRun): void {
   const { application } = run;
+  const source = run.cluster.whySource();
   const images = run.workloads.flatMap(({ containers }) =>
     containers.map(({ container }) => imageOf(container, application.around)),
   );
@@ -147,7 +149,7 @@ function noteAssumptions(run: RehearsalRun): void {
       run.assumptions.add(
         `${object.kind} ${object.metadata.name} failed at first and then recovered, which is not a finding.`,
       );
-    const own = application.assumptionsOf(object).filter((each) => each.object.metadata.uid === object.metadata.uid);
+    const own = startAssumptionsOf(object, source).filter((each) => each.object.metadata.uid === object.metadata.uid);
     const isCustom = kindKeyOf(object) !== object.kind;
     for (const assumption of own) {
       const { about, name, text } = assumption;

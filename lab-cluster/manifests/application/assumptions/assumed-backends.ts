@@ -1,16 +1,12 @@
-// A Service, a route, a webhook or an APIService gives the results of the pods behind it, so their assumptions are its
-// own.
+// A Service, a route, a webhook or an APIService gives the results of the pods behind it, so it shares what is expected
+// of their images.
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { builtImage } from './built-image.ts';
-import { ignoredSettings } from './ignored-settings.ts';
-import { projectImage } from './project-image.ts';
-import { unknownImage } from './unknown-image.ts';
-import { unknownProgram } from './unknown-program.ts';
+import { expectedImages } from './expected-images.ts';
 import { clusterAssumptions, SERVED_KINDS } from './wording/cluster.ts';
 import { distinctAssumptions } from './wording/define.ts';
 
@@ -33,14 +29,13 @@ const BACKENDS: Readonly<Record<string, readonly Path[]>> = {
 export const assumedBackends = defineRule<Assumption>({
   kinds: ['Service', ...Object.keys(BACKENDS)],
   find(object, around) {
-    const found = servicesBehind(object, around).flatMap((service) => ofWorkloads(service, around));
+    const workloads = servicesBehind(object, around).flatMap((service) => workloadsBehind(service, around));
+    const found = workloads.flatMap((workload) => [...expectedImages.find(workload, around)]);
     const distinct = distinctAssumptions(found);
     if (SERVED_KINDS[object.kind] === undefined) return distinct;
-    return distinct.flatMap(({ about, object: server, path, next }) => {
+    return distinct.map(({ object: server, path, next }) => {
       const words = clusterAssumptions.unknownServer({ kind: object.kind, image: String(valueAt(server, path)) });
-      return about === 'image'
-        ? [{ name: 'unsimulated-controller', about: 'operator', object, path: ['kind'], ...words, next } as const]
-        : [];
+      return { name: 'unsimulated-controller', about: 'operator', object, path: ['kind'], ...words, next } as const;
     });
   },
 });
@@ -64,17 +59,13 @@ export function servicesBehind(object: KubeObject, around: Surroundings): readon
   return [...new Set(services)];
 }
 
-function ofWorkloads({ metadata, spec }: Service, around: Surroundings): readonly Assumption[] {
+export function workloadsBehind({ metadata, spec }: Service, around: Surroundings): readonly KubeObject[] {
   const { selector: matchLabels = {} } = spec;
   if (Object.keys(matchLabels).length === 0) return [];
   const owners = new Set(
     around.selected(metadata.namespace, { matchLabels }).map(({ object }) => around.topOwner(object)),
   );
-  return [...owners].flatMap((owner) =>
-    [unknownImage, builtImage, projectImage, unknownProgram, ignoredSettings].flatMap((rule) => [
-      ...rule.find(owner, around),
-    ]),
-  );
+  return [...owners];
 }
 
 function valuesAt(value: unknown, path: Path): readonly unknown[] {

@@ -21,7 +21,7 @@ test('says exactly what is assumed, and marks nothing else', () =>
 test('calls nothing a stand-in or a placeholder, because the screens only say what is assumed', () => {
   const lines = readFileSync(path.join(import.meta.dirname, 'testdata', 'assumptions.txt'), 'utf8').split('\n');
   const sentences = lines.filter((line) => line.startsWith('  '));
-  expect(sentences.length).toBeGreaterThan(30);
+  expect(sentences.length).toBeGreaterThan(15);
   expect(sentences.filter((sentence) => /stand-in|placeholder/.test(sentence))).toEqual([]);
 });
 

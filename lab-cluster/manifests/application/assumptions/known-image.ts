@@ -11,14 +11,3 @@ export function definitionOf({ image = '' }: Container, { images }: Surroundings
   const found = images.find(image);
   return found === undefined || 'missing' in found ? undefined : found.definition;
 }
-
-const texts = new WeakMap<ImageDefinition, string>();
-
-/** Whether a script, rule or condition of the image file has this word. */
-export function mentions(image: ImageDefinition, word: string): boolean {
-  const text = texts.get(image) ?? JSON.stringify({ ...image, configuredBy: [], logs: [] });
-  texts.set(image, text);
-  for (let at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1))
-    if (!/\w/.test(text[at - 1] ?? '') && !/\w/.test(text[at + word.length] ?? '')) return true;
-  return false;
-}

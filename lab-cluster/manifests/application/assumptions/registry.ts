@@ -1,27 +1,18 @@
-// Lists the rules that find what the simulation does not know or ignores.
+// Lists the rules for what no run can record: a controller that doesn't exist, or a container that hasn't started yet.
+// Whatever happens in a run is recorded there, and `explain/judge/records/` reads it.
 import type { Assumption } from '../model-types.ts';
 import type { Rule } from '../rule.ts';
 import { assumedBackends } from './assumed-backends.ts';
-import { assumedFiles } from './assumed-files.ts';
-import { builtImage } from './built-image.ts';
+import { expectedImages } from './expected-images.ts';
 import { ignoredAnnotations } from './ignored-annotations.ts';
-import { ignoredSettings } from './ignored-settings.ts';
 import { ingressAnnotations } from './ingress-annotations.ts';
-import { projectImage } from './project-image.ts';
-import { unknownImage } from './unknown-image.ts';
-import { unknownProgram } from './unknown-program.ts';
+import { missingSigner } from './missing-signer.ts';
 import { unsimulatedController } from './unsimulated-controller.ts';
-import { unsimulatedData } from './unsimulated-data.ts';
 import { unsimulatedOperator } from './unsimulated-operator.ts';
 
 export const assumptionRules: readonly Rule<Assumption>[] = [
-  unknownImage,
-  builtImage,
-  projectImage,
-  unknownProgram,
-  assumedFiles,
-  ignoredSettings,
-  unsimulatedData,
+  expectedImages,
+  missingSigner,
   unsimulatedOperator,
   unsimulatedController,
   ignoredAnnotations,

@@ -4,11 +4,11 @@ import { groupOf } from '../../../api/custom/catalog-for.ts';
 import { kindOf } from '../../../api/registry.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ComponentName, ImageDefinition } from '../../../components/node/images/image-definition.ts';
+import { mentions } from '../../../components/node/images/mentions.ts';
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { installedPrograms, placeholderFor, asPlaceholder } from './installed-programs.ts';
-import { mentions } from './known-image.ts';
 import { clusterAssumptions, ONLY_STORED } from './wording/cluster.ts';
 
 /** The custom kinds that a component of the simulation reads. */

@@ -1,4 +1,5 @@
 // Which directives the simulated nginx follows. Those that only tune it are accepted and have no effect.
+import type { Directive } from './configuration.ts';
 
 /** The directives with an effect here. */
 const simulated = new Set([
@@ -51,4 +52,16 @@ const notSimulated =
 /** For a directive that exists: whether the simulated nginx follows it, or can do without it. */
 export function isCovered(name: string): boolean {
   return simulated.has(name) || (withoutEffect.test(name) && !notSimulated.test(name));
+}
+
+/** These decide whether the real nginx starts or a request succeeds, and have no effect here. */
+const decisive =
+  /^(?:auth_\w+|geo|split_clients|(?:fastcgi|uwsgi|grpc)_pass|sub_filter|mirror|stream|mail|js_\w+|dav_methods|secure_link|limit_except|limit_conn|load_module|internal|resolver|client_max_body_size|proxy_(?:read|connect|send)_timeout|proxy_(?:redirect|cache_path|intercept_errors)|proxy_ssl_\w+|ssl_(?:verify_client|client_certificate|dhparam))$/;
+
+/** The names of such directives, at any depth. */
+export function unreadDirectives(directives: readonly Directive[]): readonly string[] {
+  return directives.flatMap(({ name, block = [] }) => [
+    ...(decisive.test(name) ? [name] : []),
+    ...unreadDirectives(block),
+  ]);
 }

@@ -8,6 +8,7 @@ import { lookUpHost } from '../../sockets/resolver.ts';
 import { checkFormats, openLogs } from './access-log.ts';
 import { ConfigurationError, type Directive, folderOf } from './configuration.ts';
 import { readChecked } from './check/read-checked.ts';
+import { unreadDirectives } from './directives.ts';
 import { readMaps, type VariableMap } from './maps.ts';
 import { RequestLimits } from './request-limits.ts';
 import { Scope, toRegExp } from './scope.ts';
@@ -40,6 +41,8 @@ export interface WebConfiguration {
 
 export function* loadConfiguration(process: Process, path: Bytes): Task<WebConfiguration> {
   const { directives, warnings, unchecked = [] } = readChecked(process, path);
+  const names = [...new Set(unreadDirectives(directives))];
+  if (names.length > 0) process.record({ type: 'directives', names });
   const main = new Scope(directives);
   if (main.own('events').length === 0) throw new ConfigurationError('no "events" section in configuration');
   const http = new Scope(main.own('http')[0]?.block ?? [], main);

@@ -96,6 +96,23 @@ export function problemOf({ name, values }: Pick<Directive, 'name' | 'values'>):
   return name.includes('=') ? 'Bad directive or wrong number of arguments' : CHECKS.get(name)?.(values);
 }
 
+/** The server checks these, but what they do has no counterpart here. */
+const NOT_FOLLOWED: ReadonlySet<Bytes> = new Set(['daemonize', 'maxclients']);
+
+/** The names of the lines of a file that the real server may refuse, or that may change what it does. */
+export function unreadDirectives(file: Bytes): readonly string[] {
+  const unread = directivesOf(file, []).filter((directive) => !isFollowed(directive));
+  return [...new Set(unread.flatMap(({ name }) => /[a-z][\w-]*/.exec(name)?.[0] ?? []))];
+}
+
+function isFollowed(directive: Directive): boolean {
+  const { name, text } = directive;
+  if (name === 'bind') return /^bind\s[^#,]+$/i.test(text);
+  // Older releases lack these values.
+  const isRecent = /^(?:maxmemory-policy\s.*-lrm|loglevel\s+nothing)/i.test(text);
+  return CHECKS.has(name) && !NOT_FOLLOWED.has(name) && !isRecent && problemOf(directive) === undefined;
+}
+
 /** Each `--name` begins a line, and the words after it are quoted. So `--name value` in one word has a value too. */
 function optionLines(words: readonly Bytes[]): readonly Bytes[] {
   const lines: Bytes[] = [];

@@ -1,7 +1,7 @@
 // The configuration of a Redis server: its defaults, its file, its options, and `CONFIG`.
 import type { Bytes, Process } from '../../program.ts';
 import { isLoopback } from '../../sockets/loopback.ts';
-import { type Directive, directivesOf, problemOf } from './directives.ts';
+import { type Directive, directivesOf, problemOf, unreadDirectives } from './directives.ts';
 import type { Reply } from './protocol.ts';
 import { matches } from './store.ts';
 
@@ -50,13 +50,16 @@ export class RedisSettings {
   readonly refused: Directive | undefined;
 
   /** The configuration file, then the options: `redis-server /etc/redis.conf --port 7000`. */
-  constructor({ argv, files, folder, environment }: Process) {
+  constructor(process: Process) {
+    const { argv, files, folder, environment } = process;
     this.isSentinel = argv.includes('--sentinel');
     if (this.isSentinel) this.#values.set('port', '26379');
     this.#isBefore7 = /^[1-6](?:\.|$)/.test(environment.get('REDIS_VERSION') ?? '');
     this.#values.set('dir', folder);
     const [first = ''] = argv.slice(1);
     const file = first.startsWith('-') || first === '' ? undefined : files.readFile(first);
+    if (file !== undefined)
+      process.record({ type: 'directives', file: first, names: file.ok ? unreadDirectives(file.value) : undefined });
     const directives = directivesOf(file?.ok === true ? file.value : '', argv.slice(1));
     this.refused = directives.find((directive) => problemOf(directive) !== undefined);
     this.#read(directives);

@@ -19,6 +19,7 @@ import { inState, passedOn, predictedBy, withoutComponent } from '../../wording/
 import { absentController } from '../absent-component.ts';
 import { containerEnd } from '../pods/container-end.ts';
 import { creationFailure } from './creation-failure.ts';
+import { startAssumptionsOf } from '../../records/start-assumptions.ts';
 
 /** For a Job that has no failed pod left. */
 const CAUSES: Readonly<Record<string, ObservedName>> = {
@@ -136,7 +137,7 @@ function unfinished(job: Job, source: WhySource, ask: Ask): Finding | undefined 
 function unreadyPod(job: Job, pod: Pod, found: Finding, source: WhySource): Finding {
   const codes = (pod.status.containerStatuses ?? []).flatMap(({ state }) => state?.terminated?.exitCode ?? []);
   // A failure may come from an assumption, but an endless container blocks the Job in any case.
-  const hasEnded = codes.includes(0) || (codes.length > 0 && source.application().assumptionsOf(job).length > 0);
+  const hasEnded = codes.includes(0) || (codes.length > 0 && startAssumptionsOf(job, source).length > 0);
   const endless = hasEnded ? ownMistakes(job, source).find(({ name }) => name === 'container-never-ends') : undefined;
   if (endless !== undefined) return { ...inState('unfinished', predictedBy(endless)), cause: 'mistake' };
   const isStuck =

@@ -73,9 +73,6 @@ export const clusterAssumptions = defineAssumptions({
   proxySettings: ({ keys, configMap }: { keys: readonly string[]; configMap: string }) => ({
     text: `kubelab ignores ${listed(keys)} in ConfigMap ${configMap} of ingress-nginx`,
   }),
-  /** A stand-in is stored with its description. */
-  annotated: ({ annotation }: { annotation: string }) => ({ text: annotation }),
-  specialNodes: ({ key }: { key: string }) => ({ text: `kubelab assumes that the cluster has nodes with ${key}` }),
   classOfOperator: ({ className, creator }: { className: string; creator: Placeholder }) => ({
     text: `kubelab does not simulate the operator that creates the StorageClass ${className}: ${placeholderText(creator)}`,
   }),

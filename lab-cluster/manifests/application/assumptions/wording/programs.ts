@@ -1,13 +1,14 @@
 // The words for what is assumed about an image and its program.
 import { listed } from '../../../../base/text/phrases.ts';
 import { printable } from '../../../../base/text/printable.ts';
+import type { Container } from '../../../../api/core/pod/spec/container.ts';
+import type { ImageGap } from '../../../../components/node/images/image-gap.ts';
+import type { AssumedWords, AssumptionName } from '../../model-types.ts';
 import { DESCRIBE_IMAGE } from '../known-image.ts';
 import { defineAssumptions } from './define.ts';
-import { harmful } from '../../../../base/text/repair-harm.ts';
 
 const BUILD_IT = 'Build and run the image with a real docker or podman';
 const NAME_IT = 'Name its Dockerfile under images in .kubelab/config.yaml';
-const TRY_IT = 'Try these settings with the real image';
 
 /** What a manifest demands of a real program. */
 export type Demand =
@@ -33,7 +34,7 @@ const PLAIN_DEMANDS = {
   'finds-database': 'finds a database in its data folder, because command replaces the start script',
 };
 
-function demandText(demand: Demand): string {
+export function demandText(demand: Demand): string {
   switch (demand.type) {
     case 'has-command':
       return `has ${demand.command} and the programs that it starts`;
@@ -100,39 +101,33 @@ export const programAssumptions = defineAssumptions({
     const source = known.length === 0 ? dockerfile : `${dockerfile}: ${known.join(', ')}`;
     return { text: `kubelab cannot run the code in ${image} (${source}), and assumes that it works`, next: BUILD_IT };
   },
-  unreadSettings({
-    image,
-    ...unread
-  }: OfImage<Partial<Record<'options' | 'files' | 'directives' | 'variables', Names>>>) {
-    const ignored = [
-      ...named('option', unread.options),
-      ...(unread.files ?? []).map((folder) => `the configuration in ${folder}`),
-      ...named('directive', unread.directives),
-      ...named('variable', unread.variables),
-    ];
-    return {
-      text: `the simulated ${image} ignores ${listed(ignored)}, and kubelab assumes that the real program works with these settings`,
-      next: TRY_IT,
-    };
-  },
-  untestedDemands: ({ image, demands }: OfImage<{ demands: readonly Demand[] }>) => ({
-    text: `kubelab assumes that the real program of ${image} ${listed(demands.map(demandText))}`,
-    next: TRY_IT,
-  }),
-  unsimulatedData: ({ image, folder }: OfImage<{ folder: string }>) => ({
-    text: `kubelab does not simulate the data of ${image}, and assumes that it may be lost with the pod, because no claim holds it`,
-    next: harmful('deletes-data', `To keep future data, mount a PersistentVolumeClaim at ${folder}`).text,
-  }),
-  imageVolume: ({ image, volume }: OfImage<{ volume: string }>) => ({
-    text: `kubelab does not know the files of ${image} in volume ${volume}, and assumes that it can be pulled and has those that the pod names`,
-    next: DESCRIBE_IMAGE,
-  }),
-  writtenVariable: ({ writer, key, file, variable }: Record<'writer' | 'key' | 'file' | 'variable', string>) => ({
-    text: `kubelab assumes that container ${writer} writes ${key} to ${file}, and otherwise makes up a value for ${variable}`,
-    next: DESCRIBE_IMAGE,
-  }),
 });
 
-function named(noun: string, names: Names = []): Names {
-  return names.length === 0 ? [] : [`the ${noun}${names.length === 1 ? '' : 's'} ${listed(names)}`];
+/** `demands`: what the container asks of an unknown image. */
+export function imageAssumption(
+  gap: ImageGap,
+  { name: container, image }: Container,
+  demands: readonly Demand[],
+): AssumedWords & { readonly name: AssumptionName } {
+  const name = 'built-image';
+  switch (gap.reason) {
+    case 'unknown':
+      return { name: 'unknown-image', ...programAssumptions.unknownImage({ image, demands }) };
+    case 'stand-in':
+      return { name: 'stand-in-image', ...programAssumptions.unknownImage({ image, demands }) };
+    case 'toolchain':
+      return { name: 'unknown-program', ...programAssumptions.unknownProgram({ image, container }) };
+    case 'partly-built':
+      return { name, ...programAssumptions.partlyBuilt({ image, skipped: gap.skipped, program: gap.program }) };
+    case 'unbuilt':
+      return { name, ...programAssumptions.unbuilt({ image, dockerfile: gap.dockerfile }) };
+    case 'guessed-name':
+      return { name, ...programAssumptions.guessedName({ image, dockerfile: gap.dockerfile }) };
+    case 'skipped-steps':
+      return { name, ...programAssumptions.skippedSteps({ image, dockerfile: gap.dockerfile, skipped: gap.skipped }) };
+    case 'own-code': {
+      const { dockerfile, program, ports = [] } = gap;
+      return { name, ...programAssumptions.ownCode({ image, dockerfile, program, ports }) };
+    }
+  }
 }

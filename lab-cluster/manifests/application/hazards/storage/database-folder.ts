@@ -2,6 +2,7 @@
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { harmful, safe } from '../../../../base/text/repair-harm.ts';
 import { isWithin } from '../../../../components/node/images/configured-by.ts';
+import { DATABASES } from '../../../../components/node/images/databases.ts';
 import { settingsOf } from '../../container-settings.ts';
 import { defineWording } from '../../finding.ts';
 import { replacement } from '../../named-link.ts';
@@ -11,22 +12,6 @@ import { imageOf } from '../reading/image-facts.ts';
 import { isPersistent, type Mount, mountAt, mountsOf, sourceName } from '../reading/mounts.ts';
 import type { Hazard } from '../reading/pod-rule.ts';
 import { isTopLevel, needsExtraPod, RECREATE, replicasOf } from '../reading/replicas.ts';
-
-/** The end of the image's name, its data folder, and whether a server locks that folder. */
-const DATABASES: readonly (readonly [RegExp, string, 'locks' | 'shares'])[] = [
-  [/(?:^|\/)elasticsearch$/, '/usr/share/elasticsearch/data', 'locks'],
-  [/\/opensearch$/, '/usr/share/opensearch/data', 'locks'],
-  [/\/prometheus$/, '/prometheus', 'locks'],
-  [/^cassandra$/, '/var/lib/cassandra', 'shares'],
-  [/mssql\/server$/, '/var/opt/mssql', 'locks'],
-  [/^neo4j$/, '/data', 'locks'],
-  [/^couchdb$/, '/opt/couchdb/data', 'shares'],
-  [/\/clickhouse-server$/, '/var/lib/clickhouse', 'locks'],
-  [/\/nexus3$/, '/nexus-data', 'locks'],
-  [/^(?:postgres|postgis\/postgis|pgvector\/pgvector|timescale\/timescaledb)$/, '/var/lib/postgresql/data', 'locks'],
-  [/^(?:mysql|mariadb|percona|mysql\/mysql-server)$/, '/var/lib/mysql', 'locks'],
-  [/^mongo$/, '/data/db', 'locks'],
-];
 
 /**
  * These do not exit at once beside another server. So without a readiness probe, the new pod counts as ready and the
@@ -51,11 +36,6 @@ const causes = defineWording({
     repair: RECREATE,
   }),
 });
-
-/** Undefined if the image with this name is no database. */
-export function usualDataFolder(name: string): string | undefined {
-  return DATABASES.find(([pattern]) => pattern.test(name))?.[1];
-}
 
 export function* databaseHazards(placed: PlacedContainer, workload: Workload, around: Surroundings): Iterable<Hazard> {
   const mounts = mountsOf(placed, workload);

@@ -1,15 +1,14 @@
-// What rests on a stand-in is only assumed to work. This follows the links of an object, so the model calls it beside
-// the rules.
+// Reads what the runner has noted on each stand-in that it supplied. An object inherits the notes of all that it needs,
+// routes to or calls, because a placeholder never makes the calls that its real program would.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { NODE_STAND_INS, standInTexts, SUBSTITUTE } from '../../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import type { AssumedWords, Assumption, Link } from '../model-types.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { workloadOf } from '../workload.ts';
-import { clusterAssumptions } from './wording/cluster.ts';
-import { distinctAssumptions } from './wording/define.ts';
-
-type LinksOf = (object: KubeObject) => readonly Link[];
+import type { Application } from '../../../manifests/application/application.ts';
+import { distinctAssumptions } from '../../../manifests/application/assumptions/wording/define.ts';
+import type { AssumedWords, Assumption } from '../../../manifests/application/model-types.ts';
+import type { Surroundings } from '../../../manifests/application/surroundings.ts';
+import { workloadOf } from '../../../manifests/application/workload.ts';
+import { runAssumptions } from '../wording/assumptions.ts';
 
 /** Simplified: a stand-in behind more objects than this is not found. */
 const MAX_OBJECTS = 200;
@@ -22,12 +21,13 @@ const ONLY_NAMED: ReadonlySet<string> = new Set([
   'PriorityClass',
 ]);
 
-export function standInAssumptions(object: KubeObject, linksOf: LinksOf, around: Surroundings): readonly Assumption[] {
-  const basis = basisOf(object, linksOf, around);
-  const described = (annotation: string): AssumedWords => clusterAssumptions.annotated({ annotation });
+export function standInAssumptions(object: KubeObject, application: Application): readonly Assumption[] {
+  const basis = basisOf(object, application);
+  if (basis.length === 0) return [];
+  const described = (annotation: string): AssumedWords => runAssumptions.annotated({ annotation });
   const assumed = basis.flatMap((each) => [
     ...(each === object || canChangeResult(each, basis) ? standInTexts(each).map(described) : []),
-    ...ofNodes(each, around),
+    ...ofNodes(each, application.around),
   ]);
   const named = (name: Assumption['name'], all: readonly AssumedWords[]): readonly Assumption[] =>
     distinctAssumptions(all).map((words) => ({ name, about: 'setting', object, path: ['kind'], ...words }));
@@ -51,7 +51,7 @@ function substituteTexts({ metadata }: KubeObject): readonly string[] {
 }
 
 /** The object, and all that it needs, routes to or calls, nearest first. Empty if there are no stand-ins at all. */
-export function basisOf(object: KubeObject, linksOf: LinksOf, around: Surroundings): readonly KubeObject[] {
+export function basisOf(object: KubeObject, { linksOf, around }: Application): readonly KubeObject[] {
   if (!around.index(hasStandIns)) return [];
   const found = new Set([object, around.topOwner(object)]);
   const called = new Set<KubeObject>();
@@ -87,5 +87,5 @@ function ofNodes(object: KubeObject, around: Surroundings): readonly AssumedWord
     spec.affinity?.nodeAffinity,
     spec.containers.map(({ resources }) => resources),
   ]);
-  return keys.filter((key) => asked.includes(`"${key}"`)).map((key) => clusterAssumptions.specialNodes({ key }));
+  return keys.filter((key) => asked.includes(`"${key}"`)).map((key) => runAssumptions.specialNodes({ key }));
 }

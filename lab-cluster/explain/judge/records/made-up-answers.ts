@@ -1,12 +1,12 @@
 // Finds the Services whose placeholders have answered a Job. A placeholder agrees to everything, so such a success
 // proves little.
-import type { KubeObject } from '../../api/shared/object/object.ts';
-import type { Link } from '../../manifests/application/model-types.ts';
-import { workloadOf } from '../../manifests/application/workload.ts';
-import { podsBehind } from './owned-pods.ts';
-import type { WhySource } from './question.ts';
-import type { Assumed } from './recorded-assumptions.ts';
-import { runAssumptions } from './wording/assumptions.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Link } from '../../../manifests/application/model-types.ts';
+import { workloadOf } from '../../../manifests/application/workload.ts';
+import { podsBehind } from '../owned-pods.ts';
+import type { WhySource } from '../question.ts';
+import type { Assumed } from './containers.ts';
+import { runAssumptions } from '../wording/assumptions.ts';
 
 /** For workloads that run to their end. The requests of a server are judged one by one, each with its own calls. */
 export function madeUpAnswers(object: KubeObject, source: WhySource): readonly Assumed[] {

@@ -1,9 +1,9 @@
 // Tests that the judge's assumptions follow what the runtime has recorded, also after a reload.
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Cluster } from '../../cluster/cluster-types.ts';
-import { apply, workload } from '../../testing/fixtures/flow-scenarios.ts';
-import { finishReload, resumed } from '../../testing/fixtures/reload.ts';
-import { nginx, service, startScenario } from '../../testing/fixtures/request-scenarios.ts';
+import type { Cluster } from '../../../cluster/cluster-types.ts';
+import { apply, workload } from '../../../testing/fixtures/flow-scenarios.ts';
+import { finishReload, resumed } from '../../../testing/fixtures/reload.ts';
+import { nginx, service, startScenario } from '../../../testing/fixtures/request-scenarios.ts';
 
 const OPTIONS = { seed: 1, workers: 1 };
 const DEMANDS = [
