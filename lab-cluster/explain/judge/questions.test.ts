@@ -45,7 +45,7 @@ function factsOf(line: string): NamedFacts {
     assumptions.filter(({ name }) => name === 'bug'),
     line,
   ).toEqual([]);
-  const { state, mistake, absent } = rulingOn(first, why, source.application());
+  const { state, mistake, absent } = rulingOn(first, why, source);
   const isPlaceObvious = place?.object.uid === cause?.object.uid && place?.path.length === 0;
   return {
     text: why.text,

@@ -18,6 +18,9 @@ import {
   redirectToClosedPort,
   redirectToClusterName,
 } from '../../explain/judge/request/redirects.ts';
+import type { WhySource } from '../../explain/judge/question.ts';
+import { startAssumptionsOf } from '../../explain/judge/records/start-assumptions.ts';
+import { requestRestsOnPlaceholder } from '../../explain/judge/settled/placeholder-doubt.ts';
 import { type InstalledFiles, type Ruled, rulingOn } from '../../explain/judge/settled/ruling.ts';
 import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import type { Application } from '../../manifests/application/application.ts';
@@ -72,13 +75,11 @@ const OF_SIMULATION = [
   'outside-host',
   'other-resolver',
 ];
-/** An unknown program may have other pages, ports and protocols than its manifest shows. */
-const OF_PROGRAM = ['no-page', 'path-not-rewritten', 'port-closed', 'wrong-protocol'];
 
 /** What the judge says about a stored object, now or at an earlier instant. Undefined if it is gone. */
 export function ruledOn(cluster: Cluster, key: string, files?: InstalledFiles, timeUs?: number): Ruled | undefined {
   const [object, why] = [cluster.objectAt(key, timeUs), cluster.why(key, timeUs)];
-  return object && why && { object, why, ruling: rulingOn(object, why, cluster.parts.application.at(timeUs), files) };
+  return object && why && { object, why, ruling: rulingOn(object, why, cluster.whySource(timeUs), files) };
 }
 
 export function requestOf({ last }: Answer): LoggedRequest {
@@ -185,7 +186,7 @@ function judged(cluster: Cluster, probe: Sender, found: RequestFailure, grade: G
   const place = cause.fix && blamed ? { object: blamed, path: cause.fix.place.path } : { object: probe.object, path };
   const because = sentenceText(found.because ?? cause.sentence);
   const isSure =
-    isProven(probe, grade, found, cluster.parts.application.at(call.startUs)) && !hasDoubtfulPods(cluster, probe, call);
+    isProven(probe, grade, found, cluster.whySource(call.startUs)) && !hasDoubtfulPods(cluster, probe, call);
   return { cause, call, because, place, certainty: isSure ? 'proven' : 'unproven' };
 }
 
@@ -241,24 +242,20 @@ function restsOnInventedContent(object: KubeObject, model: Application): boolean
   return involved.some(({ metadata }) => metadata.annotations?.[INVENTED] !== undefined);
 }
 
-function isProven(probe: Sender, grade: Grade, { cause, call }: RequestFailure, model: Application): boolean {
+function isProven(probe: Sender, grade: Grade, { cause, call }: RequestFailure, source: WhySource): boolean {
   const { type } = cause;
+  const model = source.application();
   if (probe.type === 'call' && probe.login !== undefined && call.fault !== undefined)
     return isLoginProven(probe.login, call.fault, model);
   const object = objectIn(model, probe);
-  const assumptions = model.assumptionsOf(object);
   if (type === 'unknown' || restsOnInventedContent(object, model)) return false;
-  if (isOfRedirect(cause)) return !assumptions.some(({ name }) => name === 'ignored-setting');
+  if (isOfRedirect(cause)) return !startAssumptionsOf(object, source).some(({ name }) => name === 'ignored-setting');
   if (probe.type === 'call' && probe.address.use === 'mention') return false;
   if (isOfGuessedController(call, object, model)) return false;
   if (type === 'policy-drop' && isSentBy(call, objectsBehind(object, model), model)) return true;
   // The real client may know the password, or have an address that is allowed.
   if (type === 'server-setting' && grade === 'unverified') return false;
-  // The program may not read the variable that has the wrong host or port.
-  const isOfAddress = probe.type === 'call' && (type === 'missing-service-port' || type === 'no-such-name');
-  const dependsOnProgram =
-    (isOfAddress || OF_PROGRAM.includes(type)) && assumptions.some(({ about }) => about === 'image');
-  return !dependsOnProgram && !OF_SIMULATION.includes(type);
+  return !OF_SIMULATION.includes(type) && !requestRestsOnPlaceholder(object, probe.type, cause, source);
 }
 
 /** Other controllers don't have the settings of Traefik, and nothing in the files has asked for it. */

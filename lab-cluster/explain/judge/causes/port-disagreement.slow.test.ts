@@ -95,5 +95,5 @@ test('the list of problems says that such a Service reaches no server', () => {
 
 test.each(['deployments/default/unready', 'services/default/pets'])('%s is not ruled broken', (key) => {
   const object = cluster.objectAt(key);
-  expect(object && rulingOn(object, whyOf(key), cluster.parts.application.at()).state).toBe('uncertain');
+  expect(object && rulingOn(object, whyOf(key), cluster.whySource()).state).toBe('uncertain');
 });

@@ -46,11 +46,11 @@ export function probeDisagreement(
 }
 
 /**
- * Whether a liveness or startup probe names, by number, a port that its placeholder doesn't open. The pod may still be
- * ready.
+ * The containers whose liveness or startup probe names, by number, a port that their placeholder doesn't open. The pod
+ * may still be ready.
  */
-export function hasDisagreeingProbe(pod: Pod, source: WhySource): boolean {
-  return lastingContainers(pod).some((container) =>
+export function containersWithDisagreeingProbe(pod: Pod, source: WhySource): readonly string[] {
+  const probed = lastingContainers(pod).filter((container) =>
     (['livenessProbe', 'startupProbe'] as const).some((probe) => {
       const { httpGet, tcpSocket, grpc } = container[probe] ?? {};
       const { port } = httpGet ?? tcpSocket ?? grpc ?? {};
@@ -59,6 +59,7 @@ export function hasDisagreeingProbe(pod: Pod, source: WhySource): boolean {
       );
     }),
   );
+  return probed.map(({ name }) => name);
 }
 
 /** Undefined unless the pod has a placeholder that could be the server. */

@@ -7,7 +7,9 @@ import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { chainOf, disagreementIn } from '../cause.ts';
 import { mistakeBehind } from '../named-mistake.ts';
+import type { WhySource } from '../question.ts';
 import { hasFinding, type Why, isMakingProgress } from '../why-types.ts';
+import { restsOnPlaceholder } from './placeholder-doubt.ts';
 import { isDown } from './workload-state.ts';
 
 export interface InstalledFiles {
@@ -30,7 +32,14 @@ export interface Ruling {
    * as pods.
    */
   readonly absent?: 'dependency' | 'counterpart' | undefined;
+  /**
+   * Only the real program could confirm what goes wrong with it, so that is an open question. An object that is `well`
+   * has this too, if a probe is going to stop its placeholder.
+   */
+  readonly restsOnPlaceholder: boolean;
 }
+
+type Judgement = Omit<Ruling, 'restsOnPlaceholder'>;
 
 export interface Ruled {
   readonly object: KubeObject;
@@ -47,7 +56,14 @@ const DEPENDENCY =
   /^missing-(?:config-map|secret|pull-secret|claim|volume|class|service|service-account|role|gateway)$/;
 const ABSENCE = /^(?:missing-(?!key)|selector-matches-nothing|stateful-set-service|service-without-selector)/;
 
-export function rulingOn(object: KubeObject, why: Why, live: Application, files?: InstalledFiles): Ruling {
+export function rulingOn(object: KubeObject, why: Why, source: WhySource, files?: InstalledFiles): Ruling {
+  const judgement = judge(object, why, source.application(), files);
+  const { state, mistake } = judgement;
+  const failure = { cause: why.cause, mistake, isEstablished: state === 'broken' || state === 'incomplete' };
+  return { ...judgement, restsOnPlaceholder: restsOnPlaceholder(object, failure, source) };
+}
+
+function judge(object: KubeObject, why: Why, live: Application, files?: InstalledFiles): Judgement {
   const { cause, standing } = why;
   if (disagreementIn(cause) !== undefined) return { state: 'uncertain', mistake: mistakeBehind(why, live) };
   if (!isTroubled(object, why)) {
@@ -56,7 +72,7 @@ export function rulingOn(object: KubeObject, why: Why, live: Application, files?
   }
   const mistake = mistakeBehind(why, live, files?.model);
   const absent = mistake && absenceIn(mistake, files);
-  const ruled = (state: Ruling['state']): Ruling => ({ state, mistake, absent });
+  const ruled = (state: Ruling['state']): Judgement => ({ state, mistake, absent });
   if (cause?.name === 'scaled-to-zero') return ruled('off');
   if (!hasFinding(why) || isMakingProgress(why) || (cause?.name === 'starting' && standing === 'transient'))
     return ruled('unfinished');

@@ -20,7 +20,7 @@ function judged(line: string, isWhole = true) {
   const { first: object, source } = readObjectLine(line);
   const [why, live] = [whyOf(source, object), source.application()];
   const model = createApplication({ scope: 'files', objects: live.around.objects });
-  return { object, why, live, ruling: rulingOn(object, why, live, { model, isWhole }) };
+  return { object, why, live, ruling: rulingOn(object, why, source, { model, isWhole }) };
 }
 
 describe('the result and the state of a workload', () =>

@@ -1,9 +1,6 @@
 // Finds the cause of a symptom. Special causes come first, and the judge explains the rest.
-import { disagreementIn } from '../../../explain/judge/cause.ts';
-import { hasDisagreeingProbe } from '../../../explain/judge/causes/port-disagreement.ts';
-import { isDown } from '../../../explain/judge/settled/workload-state.ts';
+import type { Ruling } from '../../../explain/judge/settled/ruling.ts';
 import { hasFinding } from '../../../explain/judge/why-types.ts';
-import { workloadOf } from '../../../manifests/application/workload.ts';
 import { failureOfTraffic, ruledOn } from '../../runner/answers.ts';
 import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { Loss, Symptom, SymptomOf } from '../run/symptom.ts';
@@ -25,33 +22,20 @@ const words = defineWording({
 });
 
 const START_FAILURES: readonly Explanation['cause'][] = ['broken', 'keeps-restarting'];
-const WRONG_ADDRESSES: readonly unknown[] = ['missing-service', 'missing-service-port'];
 
 export function findCause(symptom: Symptom, run: RehearsalRun): Explanation {
   const found = specialCause(symptom, run) ?? askJudge(symptom, run);
   // The simulation itself may be the reason, so this is neither a finding nor a pass.
   if (found === undefined)
     return { cause: 'unexplained', ...(symptom.type === 'loss' ? words.lost(symptom) : words.unsettled()) };
-  return START_FAILURES.includes(found.cause) && restsOnPlaceholder(symptom, run)
+  return START_FAILURES.includes(found.cause) && rulingsOn(symptom, run).some((each) => each.restsOnPlaceholder)
     ? { ...found, isUnproven: true }
     : found;
 }
 
-/**
- * As in `kubelab try`, only the real program could settle a port that disagrees, or show that it uses an address in its
- * settings.
- */
-function restsOnPlaceholder(symptom: Symptom, run: RehearsalRun): boolean {
-  return [symptom.type === 'loss' ? symptom.service : [], symptom.object ?? []].flat().some((object) => {
-    const { why, ruling } = ruledOn(run.cluster, run.keyOf(object)) ?? {};
-    if (disagreementIn(why?.cause) !== undefined) return true;
-    const isPlaceholder = run.application.assumptionsOf(object).some(({ about }) => about === 'image');
-    const workload = workloadOf(object);
-    if (!isPlaceholder || workload === undefined) return false;
-    // Between two restarts, the pod is ready and the judge has no failed probe to explain.
-    if (run.podsOf(workload).some((pod) => hasDisagreeingProbe(pod, run.cluster.whySource()))) return true;
-    return !isDown(object) && WRONG_ADDRESSES.includes(ruling?.mistake?.name);
-  });
+function rulingsOn(symptom: Symptom, run: RehearsalRun): readonly Ruling[] {
+  const objects = [symptom.type === 'loss' ? symptom.service : [], symptom.object ?? []].flat();
+  return objects.flatMap((object) => ruledOn(run.cluster, run.keyOf(object))?.ruling ?? []);
 }
 
 function specialCause(symptom: Symptom, run: RehearsalRun): Explanation | undefined {

@@ -77,6 +77,32 @@ describe.each([
   });
 });
 
+describe("a liveness probe that disagrees with a placeholder's port", () => {
+  const doubtful = `{ name: app, image: "${OWN_IMAGE}", ${PORT}, livenessProbe: { tcpSocket: { port: 9000 } } }`;
+  const workload = (...containers: readonly string[]): string => {
+    const template = `{ metadata: { labels: { app: web } }, spec: { containers: [${containers.join(', ')}] } }`;
+    return flowManifest(
+      'Deployment',
+      'web',
+      `spec: { selector: { matchLabels: { app: web } }, template: ${template} }`,
+    );
+  };
+
+  test('is a question by itself', () => expectTitle('Open questions', [workload(doubtful), flowService('web')]));
+
+  describe.each([
+    ['a database without a password', '{ name: db, image: "postgres:16" }'],
+    ['a program that the image lacks', '{ name: tool, image: "busybox:1.37", command: [bash] }'],
+    [
+      'a wrong probe of a known server',
+      '{ name: cache, image: "redis:7", livenessProbe: { tcpSocket: { port: 6000 } } }',
+    ],
+  ])('does not excuse %s', (_, faulty) => {
+    test('in a container after it', () => expectTitle('Broken', [workload(doubtful, faulty), flowService('web')]));
+    test('in a container before it', () => expectTitle('Broken', [workload(faulty, doubtful), flowService('web')]));
+  });
+});
+
 test('a question about a port names both lines', async () => {
   const application = [
     flowWorkload('web', { image: OWN_IMAGE, container: PORT }),

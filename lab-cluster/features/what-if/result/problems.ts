@@ -18,7 +18,6 @@ import { leakText } from '../../runner/watch/memory-watch.ts';
 import { type Pending, pendingQuestion, pendingWords } from '../../runner/watch/pending.ts';
 import type { CopyRun } from '../run/copy-run.ts';
 import type { WarningSign } from './warning-signs.ts';
-import { hasDisagreeingProbe } from '../../../explain/judge/causes/port-disagreement.ts';
 import { isAskedFor } from '../../runner/result/find-questions.ts';
 
 export interface RunProblem extends ShownProblem {
@@ -110,7 +109,7 @@ function problemOf(
   if (mayExist && isAskedFor(ruling.mistake?.name)) return { ...judged, state: 'failing', isUnproven: true };
   if (ruling.state === 'broken' || ruling.state === 'incomplete') return { ...judged, state: 'failing' };
   if (ruling.state === 'uncertain') return { ...judged, state: 'unfinished', isUnproven: true };
-  if (sign?.type === 'ended' && sign.probe !== undefined && hasDisagreeingProbe(sign.pod, cluster.whySource()))
+  if (sign?.type === 'ended' && sign.probe !== undefined && ruling.restsOnPlaceholder)
     return { object, ...signWords(cluster, sign), signs, state: 'unfinished', isUnproven: true };
   const hasEnded = sign?.type === 'ended' || sign?.type === 'back-off';
   if (hasEnded && hasFinding(why)) return { ...judged, state: 'failing' };
