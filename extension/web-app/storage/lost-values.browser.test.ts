@@ -4,7 +4,7 @@ import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect } from '@playwright/test';
 import { openChromiumProfile } from '../../../scripts/lib/chromium.mjs';
-import { readProgressFile } from '../../lessons/transfer/progress-file.ts';
+import { readProgress } from '../../lessons/saved-progress.ts';
 import { emptyModel, Learner } from '../../test/life/learner.ts';
 import { testProfile } from '../../test/life/test-profile.ts';
 import { PageTab, TIMEOUT_MS } from '../../test/web-app/driver.ts';
@@ -39,7 +39,8 @@ test('a lost file and a lost cluster are named, and the other work opens and can
   const [note, progress = ''] = ['workspace/note', 'kubelab-progress.json'].map(
     (name) => files[name] && strFromU8(files[name]),
   );
-  expect([note, readProgressFile(progress)]).toMatchObject(['kept\n', { attempts: [] }]);
+  expect(note).toBe('kept\n');
+  expect(readProgress(JSON.parse(progress))).toEqual(new Map());
   for (const name of ['Discard…', 'Discard']) await button(tab, name).click();
   await banner.waitFor({ state: 'detached' });
   await goTo(tab, 'Playground');
