@@ -5,7 +5,7 @@ import type { Bytes } from './program.ts';
 
 /** UTF-8. A lone surrogate becomes U+FFFD. */
 export function toBytes(text: string): Bytes {
-  return isAscii(text) ? text : utf8ByteText(text.replace(/\p{Surrogate}/gu, '\ufffd'));
+  return utf8ByteText(text);
 }
 
 /** Decodes UTF-8. A byte that does not belong to a character becomes U+FFFD. */

@@ -66,6 +66,7 @@ const RULES: readonly Rule[] = [
       '../extension/host/node-host.ts': 'It also reads files that we ship or have saved.',
       '../extension/web-app/files/shipped-files.ts': 'It reads files that we ship.',
       '../extension/pods/shell.ts': 'It decodes the output of a pod as it arrives.',
+      'base/text/utf8.ts': 'It decodes the bytes of simulated programs, where a byte order mark is a character.',
       'cli/envtest/api-server.ts': 'It reads the certificates that envtest has written.',
       'cli/envtest/assets.ts': 'It recognises the scripts that it has written.',
       'cli/page/page.ts': 'It reads files that we ship.',

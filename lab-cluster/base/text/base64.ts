@@ -1,15 +1,14 @@
-// Encodes and decodes base64 in plain ECMAScript, because the lab has neither btoa nor Buffer.
+// Encodes and decodes base64, and checks it as Go does.
 import { fromByteArray, toByteArray } from './byte-text.ts';
-import { utf8Bytes } from './utf8.ts';
+import { utf8ByteText } from './utf8.ts';
 
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-/** The place in the alphabet, by the code of a character. */
-const VALUES = Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)));
-const PADDING = 0x3d;
+// Node and browsers have both. They work on texts that have one character for each byte.
+declare function btoa(bytes: string): string;
+declare function atob(encoded: string): string;
 
 /** Encodes the UTF-8 of a text. */
 export function encodeBase64(text: string): string {
-  return base64Of(utf8Bytes(text));
+  return btoa(utf8ByteText(text));
 }
 
 /** Encodes a text that has one character for each byte. */
@@ -18,35 +17,19 @@ export function base64OfLatin(text: string): string {
 }
 
 export function base64Of(octets: Uint8Array | readonly number[]): string {
-  const codes = new Uint8Array(Math.ceil(octets.length / 3) * 4);
-  for (let from = 0, to = 0; from < octets.length; from += 3) {
-    const group = ((octets[from] ?? 0) << 16) | ((octets[from + 1] ?? 0) << 8) | (octets[from + 2] ?? 0);
-    for (let shift = 18; shift >= 0; shift -= 6) codes[to++] = ALPHABET.charCodeAt((group >> shift) & 63);
-  }
-  return fromByteArray(codes.fill(PADDING, Math.ceil((octets.length * 4) / 3)));
+  return btoa(fromByteArray(octets));
 }
 
 /** Decodes base64. Ignores characters that do not belong to it. */
 export function bytesOfBase64(text: string): number[] {
-  return Array.from(decode(text));
+  return Array.from(toByteArray(latinOfBase64(text)));
 }
 
 /** Like `bytesOfBase64`, but returns a text with one character for each byte. */
 export function latinOfBase64(field: string | undefined): string {
-  return fromByteArray(decode(field ?? ''));
-}
-
-function decode(text: string): Uint8Array {
-  const letters = base64Letters(text);
-  const octets = new Uint8Array(Math.floor((letters.length * 3) / 4));
-  for (let from = 0, to = 0, held = 0, bits = 0; from < letters.length; from++) {
-    held = (held << 6) | (VALUES[letters.charCodeAt(from)] as number);
-    bits += 6;
-    if (bits < 8) continue;
-    bits -= 8;
-    octets[to++] = held >> bits;
-  }
-  return octets;
+  const letters = base64Letters(field ?? '');
+  // One letter on its own is less than a byte.
+  return atob(letters.length % 4 === 1 ? letters.slice(0, -1) : letters);
 }
 
 /** The characters of the text that carry data. */

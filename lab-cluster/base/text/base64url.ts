@@ -1,5 +1,6 @@
 // Encodes and decodes base64url, which tokens use.
 import { encodeBase64, latinOfBase64 } from './base64.ts';
+import { validUtf8Text } from './utf8.ts';
 
 /** Encodes a text for JSON Web Tokens: safe in URLs, without padding. */
 export function base64Url(text: string): string {
@@ -9,15 +10,7 @@ export function base64Url(text: string): string {
 /** Undefined if the text is not valid base64url or does not contain UTF-8. */
 export function fromBase64Url(encoded: string): string | undefined {
   const bytes = bytesFromBase64Url(encoded);
-  try {
-    return bytes === undefined
-      ? undefined
-      : decodeURIComponent(
-          bytes.replace(/[%\u0080-\u00ff]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`),
-        );
-  } catch {
-    return undefined;
-  }
+  return bytes === undefined ? undefined : validUtf8Text(bytes);
 }
 
 /** Decodes to a text with one character below 256 for each byte. */

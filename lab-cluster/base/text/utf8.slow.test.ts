@@ -16,6 +16,7 @@ const LIMITS = [
   '\u{10000}',
   '\u{10ffff}',
   '%41é',
+  '\ufeffa',
 ];
 
 test('any text is encoded as Node does it, and decoded again', async () => {
