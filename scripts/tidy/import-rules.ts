@@ -141,10 +141,10 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   ),
   // It reaches the API server as kubectl does.
   'lab-cluster/clients/helm': component('unix', 'clients/kubectl', 'clients/go-template', 'clients/rendering'),
-  // Only templates need SHA-512 and scrypt, so base/text/ does not load them.
+  // Only templates need SHA-512, scrypt, AES and bcrypt, so base/text/ does not load them.
   'lab-cluster/clients/helm/functions': {
     ours: lab('base', 'api', 'clients/go-template', 'clients/helm/values'),
-    packages: ['re2js', '@noble/hashes'],
+    packages: ['re2js', '@noble/hashes', '@noble/ciphers', 'bcryptjs'],
   },
   // A container on the computer has the same files and programs as one on a node.
   'lab-cluster/clients/docker': {

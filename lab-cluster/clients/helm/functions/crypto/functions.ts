@@ -1,4 +1,5 @@
 // Sprig's functions for passwords and encryption, and its certificates.
+import { cbc } from '@noble/ciphers/aes.js';
 import { scrypt } from '@noble/hashes/scrypt.js';
 import { base64Of, latinOfBase64 } from '../../../../base/text/base64.ts';
 import { fromByteArray, hexOf, toByteArray } from '../../../../base/text/byte-text.ts';
@@ -9,7 +10,6 @@ import { bytesOfString } from '../../../go-template/strings.ts';
 import { defineFunction, failCall, type TemplateFunctions } from '../../../go-template/template-function.ts';
 import { base64Problem } from '../encodings.ts';
 import { type Random, randomBytes } from '../random.ts';
-import { BLOCK_SIZE, decryptCbc, encryptCbc } from './aes.ts';
 import { bcrypt } from './bcrypt.ts';
 import { certificateFunctions } from './certificates.ts';
 import { remembered } from './slow-results.ts';
@@ -17,6 +17,8 @@ import { remembered } from './slow-results.ts';
 /** Keys, certificates and password hashes of one rendering. */
 const MAX_SLOW_CALLS = 60;
 const MAX_PASSWORD_BYTES = 72;
+/** The size of a block of AES, in bytes. */
+const BLOCK_SIZE = 16;
 
 /** The constants of the Master Password algorithm, version 3. */
 const SCOPE = 'com.lyndir.masterpassword';
@@ -56,7 +58,7 @@ export function cryptoFunctions(random: Random, nowMs: number): TemplateFunction
       return 'failed to encrypt string with bcrypt: bcrypt: password length exceeds 72 bytes';
     spend();
     const salt = randomBytes(random, 16);
-    return remembered(['bcrypt', bytes, hexOf(salt)], () => bcrypt(bytes, salt));
+    return remembered(['bcrypt', bytes, hexOf(salt)], () => bcrypt(stringOfBytes(bytes), salt));
   };
   return {
     bcrypt: defineFunction(['string'], hash),
@@ -102,12 +104,7 @@ function aesKey(password: string): Uint8Array {
 
 function encrypt(password: string, text: string, start: Uint8Array): string {
   checkListLength(text.length);
-  const bytes = bytesOfString(text);
-  const padding = BLOCK_SIZE - (bytes.length % BLOCK_SIZE);
-  return base64Of([
-    ...start,
-    ...encryptCbc(aesKey(password), start, toByteArray(bytes + String.fromCharCode(padding).repeat(padding))),
-  ]);
+  return base64Of([...start, ...cbc(aesKey(password), start).encrypt(toByteArray(bytesOfString(text)))]);
 }
 
 function decrypt(password: string, text: string): string {
@@ -117,7 +114,9 @@ function decrypt(password: string, text: string): string {
   const sealed = toByteArray(latinOfBase64(text));
   if (sealed.length < 2 * BLOCK_SIZE) failCall('runtime error: slice bounds out of range');
   if (sealed.length % BLOCK_SIZE !== 0) failCall('crypto/cipher: input not full blocks');
-  const plain = decryptCbc(aesKey(password), sealed);
+  // Sprig trusts the last byte, and does not check the rest of the padding.
+  const cipher = cbc(aesKey(password), sealed.subarray(0, BLOCK_SIZE), { disablePadding: true });
+  const plain = cipher.decrypt(sealed.slice(BLOCK_SIZE));
   const length = plain.length - (plain.at(-1) ?? 0);
   if (length < 0) failCall(`runtime error: slice bounds out of range [:${length}]`);
   return stringOfBytes(fromByteArray(plain.subarray(0, length)));
