@@ -54,7 +54,7 @@ const belowHost = [...belowCluster, 'cluster', 'features', 'index.ts'];
 export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/base': { ours: [], packages: pure },
   'lab-cluster/base/text/toml.ts': { ours: [], packages: ['smol-toml'] },
-  'lab-cluster/base/text': { ours: [], packages: ['@noble/hashes', '@scure/base'] },
+  'lab-cluster/base/text': { ours: [], packages: ['@noble/hashes', '@scure/base', 'diff'] },
 
   // What runs in containers knows nothing of Kubernetes.
   'lab-cluster/unix': { ours: lab('base'), packages: pure },
