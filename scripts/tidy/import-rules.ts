@@ -403,6 +403,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ],
     packages: [
       'vscode',
+      'vscode-uri',
       '@vscode/debugprotocol',
       'lit',
       'markdown-it',

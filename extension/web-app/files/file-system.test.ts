@@ -134,6 +134,6 @@ test('a provided document follows its provider, and an edit that includes it cha
 
 test('a new manifest becomes a file once, and replaces no other file', async () => {
   const { openTextDocument } = await workspaceWith({ 'manifest.yaml': 'mine' });
-  const open = async () => (await openTextDocument({ language: 'yaml', content: 'sample' })).uri;
-  expect([await open(), await open()]).toEqual([at('manifest-2.yaml'), at('manifest-2.yaml')]);
+  const open = async () => (await openTextDocument({ language: 'yaml', content: 'sample' })).uri.path;
+  expect([await open(), await open()]).toEqual(['/workspace/manifest-2.yaml', '/workspace/manifest-2.yaml']);
 });
