@@ -59,7 +59,7 @@ export const lazyBundles = [
     entry: 'lab-cluster/manifests/project/project.ts',
     file: 'helm/project.cjs',
     loaders: [{ source: 'lab-cluster/manifests/project/load-project.ts', load: 'loadProject', exported: 'project' }],
-    ownModules: /^lab-cluster\/(manifests\/project\/(?!.*\bload-)|clients\/helm\/chart\/glob)|^ignore$/,
+    ownModules: /^lab-cluster\/(manifests\/project\/(?!.*\bload-)|base\/text\/glob)|^ignore$/,
   }),
   lazyBundle({
     what: 'The schemas of common custom kinds',
@@ -372,8 +372,7 @@ export const lazyBundles = [
         exported: 'createSourceHandlers',
       },
     ],
-    ownModules:
-      /^extension\/(sources|kube)\/|^lab-cluster\/(manifests\/project\/(?!values\/)|clients\/helm\/chart\/glob)/,
+    ownModules: /^extension\/(sources|kube)\/|^lab-cluster\/(manifests\/project\/(?!values\/)|base\/text\/glob)/,
   }),
   lazyBundle({
     what: 'The code that renames and rewrites manifests',

@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import path from 'node:path';
-import { matchesGlob } from '../../host/glob.ts';
+import { matchesGlob } from '../../../lab-cluster/base/text/glob.ts';
 import { later, type Screen } from './screen.ts';
 import { EventEmitter, FileType, Uri } from './values.ts';
 

@@ -3,7 +3,7 @@
 import type * as api from 'vscode';
 import type { Documents } from '../files/documents.ts';
 import { Disposable, EventEmitter, Uri } from '../values/api-values.ts';
-import { matchesGlob } from '../../host/glob.ts';
+import { matchesGlob } from '../../../lab-cluster/base/text/glob.ts';
 import type { TextDocument } from '../values/text-document.ts';
 
 interface Providers {

@@ -3,7 +3,7 @@
 import type * as api from 'vscode';
 import { Store } from '../storage/store.ts';
 import { Disposable, EventEmitter, FileSystemError, FileType, Uri } from '../values/api-values.ts';
-import { matchesGlob } from '../../host/glob.ts';
+import { matchesGlob } from '../../../lab-cluster/base/text/glob.ts';
 import { type Entry, FileTree } from './file-tree.ts';
 import { DOWNLOADS, isEditedCopy, isWithin, nameOf, SHIPPED, UPLOADS, WORKSPACE, withSuffix } from './paths.ts';
 import type { ShippedFiles } from './shipped-files.ts';

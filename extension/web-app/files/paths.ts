@@ -1,6 +1,6 @@
 // The folders of the page, and what follows from the path of a file. Pure.
 import { posix } from '../../../lab-cluster/base/text/slash-paths.ts';
-import { matchesGlob } from '../../host/glob.ts';
+import { matchesGlob } from '../../../lab-cluster/base/text/glob.ts';
 import { lessonLanguages } from '../../lessons/lesson-languages.ts';
 import type { Uri } from '../values/api-values.ts';
 

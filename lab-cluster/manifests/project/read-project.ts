@@ -25,7 +25,7 @@ import { releaseChoiceFor } from './config/release-choice.ts';
 import { withChosenTools } from './delivery/chosen-tool.ts';
 import { cached, cachedFiles, listFiles, MANIFEST_NAME, MAX_LISTED, maySearch } from './files/listing.ts';
 import { outsideGit, type OutsideGit } from './files/outside-git.ts';
-import { ignoreTest } from './files/patterns.ts';
+import { excludeTest } from './files/ignore-patterns.ts';
 import { DECLARING } from './gitops/declared.ts';
 import { withToolsOf } from './gitops/outside-owners.ts';
 import { projectImages } from './images/project-images.ts';
@@ -153,7 +153,7 @@ function sharedOf(request: ProjectRequest, files: SourceFiles, definitions: Defi
   const root = rootOf(request, files);
   const { config, problems } = readConfig(root, files);
   const file = `${root}/${CONFIG_FILE}`;
-  const [isInConfig, git] = [ignoreTest(root, config.exclude), outsideGit(files, request)];
+  const [isInConfig, git] = [excludeTest(root, config.exclude), outsideGit(files, request)];
   const named = [...request.paths, ...config.applications.map(({ path }) => path)];
   const isNamed = (path: string): boolean =>
     named.some((each) => isBelow(each, path) || (isBelow(path, each) && git(each) === 'ignored'));
@@ -206,7 +206,7 @@ function search(
   const isTracked = request.isTracked && sourceOf(named, all)?.type === 'chart' ? request.isTracked : undefined;
   const files = projectFiles(isConfined ? sealedFiles(all, open) : all, boundary, chosen, isTracked);
   const links = new Set<string>();
-  const isIgnored = ignoreTest(root, config.exclude);
+  const isIgnored = excludeTest(root, config.exclude);
   const isExcluded = (path: string): boolean => {
     if (isIgnored(path)) return !isIgnored(named);
     if (shared.isExcluded(path)) shared.skipped.add(path);

@@ -1,6 +1,6 @@
 // Decides which files of a folder are no part of the chart. Models pkg/ignore.
 import { ChartError, type ChartFile, placeOfLine } from './chart.ts';
-import { compileGlob } from '../../rendering/glob.ts';
+import { compileGlob } from '../../../base/text/glob.ts';
 
 type Rule = (name: string, kind: 'file' | 'folder') => boolean;
 

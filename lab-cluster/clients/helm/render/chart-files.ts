@@ -5,7 +5,7 @@ import { bytesOfString } from '../../go-template/strings.ts';
 import { defineFunction } from '../../go-template/template-function.ts';
 import { type GoMap, GoObject, typed } from '../../go-template/values.ts';
 import type { ChartFile } from '../chart/chart.ts';
-import { compileGlob } from '../../rendering/glob.ts';
+import { compileGlob } from '../../../base/text/glob.ts';
 import { yamlOf } from '../functions/yaml-text.ts';
 
 export function filesValue(files: readonly ChartFile[]): GoObject {

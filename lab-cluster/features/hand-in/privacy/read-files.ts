@@ -1,7 +1,7 @@
 // Finds the hidden files of a learner's folder that their manifests, their commands or the lesson read. Pure.
 // It looks at the texts and runs nothing, so that it also works for work that an earlier release recorded.
 import { posix } from '../../../base/text/slash-paths.ts';
-import { compileGlob } from '../../../clients/rendering/glob.ts';
+import { compileGlob } from '../../../base/text/glob.ts';
 import { CONFIG_FILE } from '../../../manifests/project/project-root.ts';
 import type { Lesson, LessonFolder } from '../../course/lesson.ts';
 import { requirementsOf } from '../../course/milestone/stated.ts';

@@ -6,7 +6,7 @@ import type { Place, Rendering } from '../../../clients/rendering/rendering.ts';
 import { sealedFiles } from '../../sources/project-files.ts';
 import type { RenderOptions } from '../../sources/source-types.ts';
 import { cached } from '../files/listing.ts';
-import { isKeptOut } from '../files/patterns.ts';
+import { isKeptOut } from '../files/ignore-patterns.ts';
 import { type ResourceSet, resourceSetIn } from '../gitops/resource-sets.ts';
 import { leftOut, leftOutOfBuild } from '../left-out.ts';
 import type { Fill, LeftOut, ManifestPart, RenderedPart } from '../project-types.ts';

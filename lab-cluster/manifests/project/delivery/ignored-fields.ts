@@ -1,6 +1,6 @@
 // The fields that an Application's `ignoreDifferences` keeps out of a sync.
 import { isMap, stringAt, valueAt } from '../../../clients/kubectl/values.ts';
-import { globTest } from '../files/patterns.ts';
+import { globTest } from '../../../base/text/glob.ts';
 import type { IgnoredField } from './delivery-types.ts';
 
 const EACH_ITEM = '[]';

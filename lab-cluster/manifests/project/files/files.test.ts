@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { filesInMemory } from '../../../clients/rendering/files-in-memory.ts';
 import { cached, listFiles } from './listing.ts';
 import { isMeantForCluster } from './other-tools.ts';
-import { ignoreTest, isKeptOut, pathInside } from './patterns.ts';
+import { excludeTest, sourceIgnoreVerdict, isKeptOut } from './ignore-patterns.ts';
+import { pathInside } from './patterns.ts';
 
 const files = filesInMemory(
   Object.fromEntries(['c.yaml', 'b/x.go', 'a', 'node_modules/y', '.git/z'].map((name) => [`/r/${name}`, ''])),
@@ -50,11 +51,15 @@ test.each([
   ['/b.yaml', false],
   ['/a/*.yaml', true],
   ['a/**/b.yaml', true],
-  ['a !b.yaml', false],
+  ['*.yaml !b.yaml', false],
+  ['a !b.yaml', true],
+  ['b.yaml/', false],
+  ['./a', true],
+  ['*.{yml,yaml}', true],
   ['[', false],
   ['', false],
 ])('the patterns %j ignore a/b.yaml: %s', (patterns, isIgnored) => {
-  expect(['/r/a/b.yaml', '/s/a/b.yaml'].map(ignoreTest('/r', patterns.split(' ')))).toEqual([isIgnored, false]);
+  expect(['/r/a/b.yaml', '/s/a/b.yaml'].map(excludeTest('/r', patterns.split(' ')))).toEqual([isIgnored, false]);
 });
 
 test('a file is kept out if it has an example, or if Git ignores it', () => {
@@ -91,4 +96,10 @@ test.each([
   ['apiVersion: v1\nk\0ind: Pod', true],
 ])('%j is meant for a cluster: %s', (text, expected) => {
   expect(isMeantForCluster(text)).toBe(expected);
+});
+
+test('Flux can take back a file inside an ignored folder', () => {
+  const verdictOn = sourceIgnoreVerdict('/r', ['# Only production', '/*', '!/clusters/prod/', '']);
+  const paths = ['/r/clusters/prod/a.yaml', '/r/clusters/dev/a.yaml', '/s/a.yaml'];
+  expect(paths.map(verdictOn)).toEqual([false, true, undefined]);
 });

@@ -7,11 +7,8 @@ import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { folderOf, foldersAbove } from '../../validation/warnings/folders.ts';
 import type { GitCheckout, ProjectRequest } from '../project-types.ts';
 import { readIndex } from './git-index.ts';
+import { gitPatterns } from './ignore-patterns.ts';
 import { cached, MANIFEST_NAME } from './listing.ts';
-import ignore from 'ignore';
-
-const MAX_PATTERN_LENGTH = 1000;
-const MAX_GLOBSTARS = 4;
 
 export type OutsideGit = (path: string) => 'ignored' | 'checkout' | undefined;
 
@@ -60,8 +57,8 @@ function readCheckout(files: SourceFiles, top: string): GitCheckout {
   const patternsOf = cached((folder: string) => {
     const local = folder === top ? files.text(`${common}/info/exclude`) : undefined;
     const listed = has(files, folder, '.gitignore') ? files.text(`${folder}/.gitignore`) : undefined;
-    const patterns = [local, listed].flatMap((text) => text?.split(/\r?\n/) ?? []).filter(isAffordable);
-    return patterns.length === 0 ? undefined : ignore({ ignorecase, allowRelativePaths: true }).add(patterns);
+    const lines = [local, listed].flatMap((text) => text?.split(/\r?\n/) ?? []);
+    return gitPatterns(lines, { ignorecase });
   });
   const tracked = cached((): ReadonlySet<string> | undefined => {
     const index = files.bytes(`${own}/index`);
@@ -84,13 +81,6 @@ function readCheckout(files: SourceFiles, top: string): GitCheckout {
 
 function has(files: SourceFiles, folder: string, name: string): boolean {
   return files.names(folder || '/')?.includes(name) === true;
-}
-
-/**
- * A longer pattern can crash the matcher, and each `**` multiplies its time. The files of such a pattern are searched.
- */
-function isAffordable(pattern: string): boolean {
-  return pattern.length <= MAX_PATTERN_LENGTH && pattern.split('**').length - 1 <= MAX_GLOBSTARS;
 }
 
 /** A linked worktree and a submodule have a file `.git` that names their folder. */

@@ -6,7 +6,7 @@ import { readDocument } from '../../../clients/kubectl/yaml-documents.ts';
 import { folderOf, foldersAbove } from '../../validation/warnings/folders.ts';
 import { nameOf } from '../../sources/source-of.ts';
 import type { Reading } from '../applications/reading.ts';
-import { globTest } from '../files/patterns.ts';
+import { globTest } from '../../../base/text/glob.ts';
 import { leftOut } from '../left-out.ts';
 import type { LeftOut } from '../project-types.ts';
 import { Declared } from './declared.ts';

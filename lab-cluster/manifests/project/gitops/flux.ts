@@ -11,7 +11,8 @@ import { overlayPart } from '../applications/parts.ts';
 import type { Reading } from '../applications/reading.ts';
 import { isMeantForCluster } from '../files/other-tools.ts';
 import { cached } from '../files/listing.ts';
-import { ignoreVerdict, pathInside } from '../files/patterns.ts';
+import { sourceIgnoreVerdict } from '../files/ignore-patterns.ts';
+import { pathInside } from '../files/patterns.ts';
 import { leftOut } from '../left-out.ts';
 import type { Content, LeftOut } from '../project-types.ts';
 import type { Variables } from '../values/placeholders.ts';
@@ -146,7 +147,7 @@ function locate(repository: Repository, object: Declared, parent: FieldPath, fie
  */
 function generatedResources({ files, root, yamlBelow }: Reading, top: string, strays: string[]): readonly string[] {
   const testOf = cached((folder: string) =>
-    ignoreVerdict(folder, files.text(`${folder}/.sourceignore`)?.split('\n') ?? []),
+    sourceIgnoreVerdict(folder, files.text(`${folder}/.sourceignore`)?.split(/\r?\n/) ?? []),
   );
   // The nearest file with a matching pattern decides.
   const isIgnored = (path: string): boolean =>

@@ -2,7 +2,7 @@
 import type { Task } from '../../../../base/sim/sim.ts';
 import { fail } from '../../../kubectl/cli/errors.ts';
 import type { FlagValues } from '../../../kubectl/cli/flags.ts';
-import { compileGlob } from '../../../rendering/glob.ts';
+import { compileGlob } from '../../../../base/text/glob.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
 import type { HelmContext } from '../../cli/context.ts';
 import type { HelmFlags } from '../../cli/flags.ts';

@@ -3,7 +3,7 @@
 import { groupOf } from '../../../../api/custom/catalog-for.ts';
 import { resourceByKind } from '../../../../clients/kubectl/resources.ts';
 import { stringAt, valueAt } from '../../../../clients/kubectl/values.ts';
-import { globTest } from '../../../../manifests/project/files/patterns.ts';
+import { globTest } from '../../../../base/text/glob.ts';
 import { fieldOf } from '../../../../manifests/project/gitops/owner-facts.ts';
 import type { Owner } from '../../../../manifests/project/project-types.ts';
 import { itemsAt } from '../../../../manifests/project/release.ts';

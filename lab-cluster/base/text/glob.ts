@@ -1,5 +1,5 @@
 // Patterns of file names: those of .helmignore (Go's filepath.Match), and those of `.Files.Glob`, which add `**` and
-// `{a,b}`.
+// `{a,b}`. VS Code and the GitOps tools have nearly the same ones.
 
 type Step = { readonly repeats: boolean; readonly accepts: (sign: string) => boolean };
 
@@ -8,13 +8,24 @@ const PART = /\*\*|\\.|\[(?:\\.|[^\]\\])+\]|./gsu;
 
 /** Undefined if the pattern is malformed. A match takes time in proportion to the lengths of pattern and name. */
 export function compileGlob(pattern: string, dialect: 'filepath' | 'files'): ((name: string) => boolean) | undefined {
-  const alternatives = (dialect === 'files' ? expanded(pattern) : [pattern]).map((text) => text.match(PART) ?? []);
+  const alternatives = (dialect === 'files' ? expandBraces(pattern) : [pattern]).map((text) => text.match(PART) ?? []);
   if (alternatives.some((parts) => parts.some((part) => part === '[' || part === '\\'))) return undefined;
   const compiled = alternatives.map((parts) => parts.map((part) => stepOf(part, dialect === 'files' ? '!' : '^')));
   return (name) => compiled.some((steps) => matches(steps, name));
 }
 
-function expanded(pattern: string): readonly string[] {
+/** `*` stays within a name, and `**` stands for any number of folders, also for none. */
+export function globTest(pattern: string): (path: string) => boolean {
+  return compileGlob(pattern.replaceAll('**/', '{**/,}'), 'files') ?? (() => false);
+}
+
+/** For a single path. `globTest` is faster for many. */
+export function matchesGlob(pattern: string, path: string): boolean {
+  return globTest(pattern)(path);
+}
+
+/** Turns `a.{b,c}` into `a.c` and `a.b`. */
+export function expandBraces(pattern: string): readonly string[] {
   const done: string[] = [];
   const pending = [pattern];
   for (let text = pending.pop(); text !== undefined && done.length < MAX_ALTERNATIVES; text = pending.pop()) {
