@@ -32,7 +32,7 @@ export interface ImportRule {
 const lab = (...paths: readonly string[]): readonly string[] => paths.map((path) => `lab-cluster/${path}`);
 
 /** Packages that need nothing of Node or a browser. */
-const pure = ['yaml', 'sorted-btree', 'pure-rand', 'rfc6902', 're2js'];
+const pure = ['yaml', 'sorted-btree', 'pure-rand', 're2js'];
 
 /** A component reaches the others through the API server, with the client. */
 const component = (...more: readonly string[]): ImportRule => ({

@@ -1,7 +1,6 @@
 // Tests the JSON patches of webhooks: their results, and why an operation does not apply.
 import { expect, test } from 'vitest';
-import { explainedPatch } from './explained-patch.ts';
-import { MAX_COPIED_BYTES } from './json-patch.ts';
+import { explainedPatch, MAX_COPIED_BYTES } from './explained-patch.ts';
 
 type Operation = Record<string, unknown>;
 const patched = (...operations: (Operation | null)[]) => explainedPatch({ list: [1, 2], map: { a: 'x' } }, operations);
@@ -20,6 +19,8 @@ test.each<[Operation, object]>([
     { op: 'replace', path: '', value: { list: [], map: {} } },
     { list: [], map: {} },
   ],
+  [{ op: 'replace', path: '', value: 1 }, {}],
+  [{ op: 'copy', from: '/map/b', path: '/map/c' }, { map: { a: 'x', c: null } }],
   [{ op: 'move', from: '/list/0', path: '/list/1' }, { list: [2, 1] }],
   [{ op: 'copy', from: '/map/a', path: '/list/1' }, { list: [1, 'x', 2] }],
   [{ op: 'test', path: '/list/1', value: 2 }, {}],
