@@ -7,6 +7,8 @@ import { root } from './paths.mjs';
 const UNIX_PROGRAMS = 'unix/(archive|compress|javascript|python|servers|shell|text|tools)';
 /** Each bundle has its own copy of the command tree, which has no state, so that the start does not load it. */
 const COMMAND_TREE = /^lab-cluster\/(base\/text\/commands\/(?!command-error)|unix\/command-program)/;
+/** Each bundle takes only the part that it uses. As a shared module, the whole package would be in the program. */
+const COMPRESSOR = 'fflate/browser';
 
 export const lazyBundles = [
   lazyBundle({
@@ -504,6 +506,7 @@ function lazyBundle(part) {
           kind === 'entry-point' ||
           ownModules.test(module) ||
           COMMAND_TREE.test(module) ||
+          module === COMPRESSOR ||
           module.includes('node_modules/')
         )
           return undefined;

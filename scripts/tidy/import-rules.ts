@@ -58,6 +58,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
 
   // What runs in containers knows nothing of Kubernetes.
   'lab-cluster/unix': { ours: lab('base'), packages: pure },
+  'lab-cluster/unix/compress': { ours: lab('base', 'unix/program.ts'), packages: ['fflate'] },
   'lab-cluster/unix/shell-parser.ts': { ours: [], packages: ['unbash'] },
   'lab-cluster/unix/shell': { ours: lab('base', 'unix'), packages: [...pure, 'unbash'] },
   'lab-cluster/unix/servers/traefik/rules/configuration.ts': { ours: lab('base', 'unix'), packages: ['yaml'] },

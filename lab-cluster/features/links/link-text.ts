@@ -5,7 +5,7 @@ import { utf8ByteText, utf8Length, utf8Text } from '../../base/text/utf8.ts';
 import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';
 import { migrateLink } from '../../migrations/link-formats.ts';
 import { compress, decompress } from '../../unix/compress/gzip-format.ts';
-import { LAST_BLOCK, tightBlocks } from '../../unix/compress/tight-deflate.ts';
+import { LAST_BLOCK, tightBlocks } from '../../unix/compress/deflate.ts';
 import { checkedLink, type Link, LINK_LIMITS } from './link-format.ts';
 import { packJson, unpackJson } from './packing/packed-json.ts';
 

@@ -2,7 +2,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { compress, decompress } from './gzip-format.ts';
-import { LAST_BLOCK, tightBlocks } from './tight-deflate.ts';
+import { LAST_BLOCK, tightBlocks } from './deflate.ts';
 
 const samples: Readonly<Record<string, string>> = {
   nothing: '',
@@ -30,6 +30,14 @@ describe.each(Object.entries(samples))('%s', (_, content) => {
   test.each([0, 1, 9])('is read from data that others compressed at level %i', (level) => {
     expect(join(decompress(gzipSync(Buffer.from(content, 'latin1'), { level }).toString('latin1')))).toBe(content);
   });
+});
+
+test('several members are read in a row, wherever each one ends', () => {
+  const text = samples['all bytes'] ?? '';
+  for (let length = 4000; length < 4200; length++) {
+    const member = gzipSync(Buffer.from(text.slice(0, length), 'latin1'), { level: length % 2 }).toString('latin1');
+    expect(join(decompress(`${member + member}\0\0`))).toBe(text.slice(0, length).repeat(2));
+  }
 });
 
 test('damaged data is rejected', () => {

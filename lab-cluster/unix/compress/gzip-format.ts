@@ -1,5 +1,5 @@
 // The file format of gzip, RFC 1952: a header, compressed data, a checksum.
-// We don't use fflate here, because it's slower and larger, and accepts a wrong checksum.
+// fflate's own reader of gzip would accept a wrong checksum.
 import type { Bytes } from '../program.ts';
 import { crc32 } from './crc32.ts';
 import { deflate } from './deflate.ts';

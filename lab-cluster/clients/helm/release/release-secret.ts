@@ -6,7 +6,7 @@ import { base64OfLatin, latinOfBase64 } from '../../../base/text/base64.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { compress, decompress, GZIP_START } from '../../../unix/compress/gzip-format.ts';
 import { DamagedData } from '../../../unix/compress/inflate.ts';
-import { LAST_BLOCK, tightBlocks } from '../../../unix/compress/tight-deflate.ts';
+import { LAST_BLOCK, tightBlocks } from '../../../unix/compress/deflate.ts';
 import { isMap, stringAt, valueAt } from '../../kubectl/values.ts';
 import type { Release, StoredChart } from './release-types.ts';
 
