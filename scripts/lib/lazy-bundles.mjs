@@ -331,6 +331,18 @@ export const lazyBundles = [
     ],
   }),
   lazyBundle({
+    what: 'The code of WebSockets',
+    entry: 'lab-cluster/host/node/https/streams/websocket-frames.ts',
+    file: 'host/websocket.cjs',
+    loaders: [
+      {
+        source: 'lab-cluster/host/node/https/streams/load-websocket-frames.ts',
+        load: 'loadWebSocketFrames',
+        exported: 'webSocketFrames',
+      },
+    ],
+  }),
+  lazyBundle({
     what: 'gRPC',
     entry: 'lab-cluster/host/node/grpc/ports.ts',
     file: 'serve/grpc.cjs',

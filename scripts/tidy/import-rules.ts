@@ -274,6 +274,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ),
     packages: ['node:*', 'yaml'],
   },
+  'lab-cluster/host/node/https/streams/websocket-frames.ts': { ours: [], packages: ['node:*', 'ws'] },
   'lab-cluster/host/node/grpc': {
     ours: lab('base', 'migrations', 'index.ts', 'host', 'components/etcd-api'),
     packages: ['node:*', '@grpc/grpc-js'],

@@ -5,8 +5,7 @@ import type { Rng } from '../../../../base/sim/sim.ts';
 import { createRng } from '../../../../base/sim/rng.ts';
 import { control, data, masked, MemoryLink, newStream, number } from '../../../../testing/fixtures/client-frames.ts';
 import { SpdyConnection } from './spdy-connection.ts';
-import { OPCODES } from './websocket-frames.ts';
-import { WebSocketConnection } from './websocket.ts';
+import { OPCODES, WebSocketConnection } from './websocket.ts';
 
 const ping = control(6, number(1));
 

@@ -11,8 +11,7 @@ import { serveExecSpdy } from './exec-spdy.ts';
 import { SizeReader } from './exit-status.ts';
 import { serveForwardChannels } from './forward-channels.ts';
 import { serveForwardSpdy } from './forward-spdy.ts';
-import { frameHead, OPCODES } from './websocket-frames.ts';
-import { WebSocketConnection } from './websocket.ts';
+import { OPCODES, WebSocketConnection } from './websocket.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setImmediate'] }));
 afterEach(() => void vi.useRealTimers());
@@ -371,14 +370,5 @@ test('terminal sizes may arrive in parts, and must fit into 16 bits', () => {
   expect(parts.flatMap((part) => [...reader.read(Buffer.from(part))])).toEqual([
     { columns: 80, rows: 24 },
     { columns: 65_535, rows: 1 },
-  ]);
-});
-
-test('the length of a frame takes as few bytes as possible', () => {
-  expect([125, 126, 65_535, 65_536].map((length) => frameHead(2, length).toString('hex'))).toEqual([
-    '827d',
-    '827e007e',
-    '827effff',
-    '827f0000000000010000',
   ]);
 });

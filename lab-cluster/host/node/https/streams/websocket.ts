@@ -1,9 +1,12 @@
 // A WebSocket connection of a client: the handshake, messages, pings and the close. What the messages mean is defined
-// elsewhere.
+// elsewhere. The server of ws does not fit here: it rejects kubectl's protocol for port-forward, which has a slash in
+// its name, and it waits for the client's close frame, which the API server does not.
 import { createHash } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { ByteLink } from './byte-link.ts';
-import { frameHead, OPCODES, WebSocketReader } from './websocket-frames.ts';
+import { loadWebSocketFrames } from './load-websocket-frames.ts';
+
+export const OPCODES = { continuation: 0, text: 1, binary: 2, close: 8, ping: 9, pong: 10 } as const;
 
 const KEY_SUFFIX = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
 const NORMAL_CLOSURE = 1000;
@@ -35,17 +38,17 @@ export class WebSocketConnection {
   }
 
   start({ message, close, pong }: MessageHandlers): void {
-    const reader = new WebSocketReader();
+    const read = loadWebSocketFrames().createReader({
+      message,
+      ping: (data) => this.#write(OPCODES.pong, data),
+      pong: () => pong?.(),
+      close: () => this.close(),
+    });
     this.#link.start({
       data: (bytes) => {
         if (this.#isClosed) return;
         try {
-          for (const { opcode, data } of reader.read(bytes)) {
-            if (opcode === OPCODES.ping) this.#write(OPCODES.pong, data);
-            else if (opcode === OPCODES.close) return this.close();
-            else if (opcode === OPCODES.pong) pong?.();
-            else message(data);
-          }
+          read(bytes);
         } catch {
           this.close(PROTOCOL_ERROR);
         }
@@ -89,7 +92,7 @@ export class WebSocketConnection {
   }
 
   #write(opcode: number, data: Buffer, written?: () => void): void {
-    this.#link.write(Buffer.concat([frameHead(opcode, data.length), data]), written);
+    this.#link.write(loadWebSocketFrames().frame(opcode, data), written);
   }
 }
 
