@@ -1,6 +1,6 @@
 // The list in which the user takes consent back, and exports, imports or clears the download cache.
 import { host } from '#host';
-import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
+import { decodeText, EncodingError } from '../../lab-cluster/base/text/file-text.ts';
 import { cacheText, type ListedEntry, parseCache } from '../../lab-cluster/host/downloads/cache-format.ts';
 import { CACHE_MEGABYTES, type DownloadCache } from '../../lab-cluster/host/downloads/download-cache.ts';
 import { textOf } from '../lab/errors.ts';
@@ -79,12 +79,13 @@ async function importCache(cache: DownloadCache): Promise<string | undefined> {
   try {
     const bytes = await chooseFile({ title: 'Import a download cache', filters }, CACHE_MEGABYTES);
     if (bytes === undefined) return undefined;
-    const entries = parseCache(decodeText(bytes));
+    const entries = parseCache(decodeText(bytes, 'the download cache'));
     if (entries.length === 0) throw new Error('it has no downloads');
     await cache.add(entries.map((entry) => ({ ...entry, isImported: true })));
     return `Imported ${filesText(entries)} from ${hostsText(entries)}.`;
   } catch (error) {
-    throw new Error(`The file cannot be imported, because ${textOf(error).replace(/\.$/, '')}.`);
+    const reason = error instanceof EncodingError ? error.reason : textOf(error);
+    throw new Error(`The file cannot be imported, because ${reason.replace(/\.$/, '')}.`);
   }
 }
 

@@ -226,7 +226,10 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
 
   async #parse(uri: vscode.Uri, content: Uint8Array): Promise<JsonMap> {
     const source = uri.path.slice(uri.path.lastIndexOf('/') + 1);
-    const { objects, errors } = await this.#sources.reader.call('objects', { text: decodeText(content), source });
+    const { objects, errors } = await this.#sources.reader.call('objects', {
+      text: decodeText(content, source),
+      source,
+    });
     const [object] = objects;
     if (errors.length > 0) throw new Error(errors[0]);
     if (objects.length !== 1 || !isMap(object))

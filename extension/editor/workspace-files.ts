@@ -1,7 +1,7 @@
 // Sends the YAML files of the workspace to the manifest worker, so that it can find the objects in them. Files are read
 // at the first question that needs them, and again after they change.
 import { host } from '#host';
-import { decodeText, withReplacementCharacters } from '../../lab-cluster/base/text/file-text.ts';
+import { shownText } from '../../lab-cluster/base/text/file-text.ts';
 import { maxCheckedCharacters } from '../../lab-cluster/clients/kubectl/yaml-text.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { throttle } from '../lab/throttle.ts';
@@ -173,7 +173,7 @@ export async function presentText(uri: vscode.Uri): Promise<string | null> {
     const open = vscode.workspace.textDocuments.find(
       (document) => document.isDirty && document.uri.toString() === uri.toString(),
     );
-    return open?.getText() ?? withReplacementCharacters(decodeText(await vscode.workspace.fs.readFile(uri)));
+    return open?.getText() ?? shownText(await vscode.workspace.fs.readFile(uri));
   } catch {
     return null;
   }

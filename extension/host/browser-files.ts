@@ -1,5 +1,5 @@
 // Reads and writes files in a browser, through the file system of VS Code or of the page.
-import { decodeText, MAX_FILE_BYTES } from '../../lab-cluster/base/text/file-text.ts';
+import { MAX_FILE_BYTES, sourceText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { partsOfPath, pathOfParts } from './browser-paths.ts';
 import type { Files, FolderEntry } from './host-types.ts';
@@ -49,7 +49,7 @@ export class BrowserFiles implements Files {
   }
 
   async readText(file: string): Promise<string> {
-    return decodeText(await vscode.workspace.fs.readFile(uriOfPath(file)));
+    return sourceText(await vscode.workspace.fs.readFile(uriOfPath(file)));
   }
 
   shippedText(file: string): string | undefined {
@@ -60,7 +60,7 @@ export class BrowserFiles implements Files {
     try {
       return (await this.sizeOf(file)) > MAX_FILE_BYTES
         ? undefined
-        : decodeText(await vscode.workspace.fs.readFile(uriOfPath(file)));
+        : sourceText(await vscode.workspace.fs.readFile(uriOfPath(file)));
     } catch {
       return undefined;
     }

@@ -107,7 +107,7 @@ function hasListener(folder: string): boolean {
 
 function textIn(folder: string, name: string): string {
   try {
-    return decodeText(readFileSync(path.join(folder, name)));
+    return decodeText(readFileSync(path.join(folder, name)), name);
   } catch {
     return '';
   }

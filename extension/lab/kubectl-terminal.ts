@@ -1,7 +1,7 @@
 // Opens a terminal for kubectl and checks which cluster kubectl uses there. Because of a start-up file or an alias, it
 // may be a real one.
 import { readFile } from 'node:fs/promises';
-import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
+import { shownText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { showWarning } from '../notifications.ts';
 import { checkContext } from './context-check.ts';
@@ -133,5 +133,5 @@ function shellIntegrationOf(
 }
 
 async function contextOf({ kubeconfig }: Served): Promise<string> {
-  return /^current-context: (.+)$/m.exec(decodeText(await readFile(kubeconfig)))?.[1] ?? '';
+  return /^current-context: (.+)$/m.exec(shownText(await readFile(kubeconfig)))?.[1] ?? '';
 }

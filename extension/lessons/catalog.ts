@@ -1,6 +1,6 @@
 // Knows all lessons, drills and paths: those of the extension from the indexes that the build writes, and those in the
 // workspace.
-import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
+import { sourceText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
@@ -224,7 +224,7 @@ export function typedText(folder: string): string | undefined {
 
 function savedText(file: vscode.Uri): Thenable<string> {
   return vscode.workspace.fs.readFile(file).then(
-    (bytes) => decodeText(bytes),
+    (bytes) => sourceText(bytes),
     () => '',
   );
 }

@@ -1,6 +1,6 @@
 // Chooses the files for a new link, and checks the names of those in an opened one.
 import { host } from '#host';
-import { decodeText, encodingProblem, isUtf16 } from '../../lab-cluster/base/text/file-text.ts';
+import { encodingProblem, isUtf16, sourceText } from '../../lab-cluster/base/text/file-text.ts';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { stringOfBytes } from '../../lab-cluster/base/text/utf8.ts';
 import { KUSTOMIZATIONS } from '../../lab-cluster/manifests/validation/file-role.ts';
@@ -67,7 +67,7 @@ export async function filesToShare(
   for (const path of chosen) {
     const bytes = all.get(path) ?? '';
     // A link holds UTF-8. A file in UTF-8 keeps all its bytes, also a byte order mark.
-    const text = isUtf16(bytes) ? decodeText(bytes) : stringOfBytes(bytes);
+    const text = isUtf16(bytes) ? sourceText(bytes) : stringOfBytes(bytes);
     const isText = !text.includes('\0') && encodingProblem(text) === undefined;
     if (isText && files.size < LINK_LIMITS.files && isLinkPath(path) && check(path, text) === undefined)
       files.set(path, text);

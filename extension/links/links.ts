@@ -166,5 +166,5 @@ async function askForLink(): Promise<string | vscode.Uri | undefined> {
 async function addressIn(source: unknown): Promise<string | undefined> {
   if (!(source instanceof vscode.Uri)) return typeof source === 'string' ? source : undefined;
   if ((await vscode.workspace.fs.stat(source)).size > MAX_LINK_CHARACTERS) throw new Error(TOO_LONG);
-  return decodeText(await vscode.workspace.fs.readFile(source));
+  return decodeText(await vscode.workspace.fs.readFile(source), source.path);
 }

@@ -1,5 +1,5 @@
 // Finds the files that the paths of commands stand for. Pure.
-import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
+import { shownText } from '../../lab-cluster/base/text/file-text.ts';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { KUSTOMIZATIONS } from '../../lab-cluster/manifests/validation/file-role.ts';
 import type { NamedPath } from '../../lab-cluster/index.ts';
@@ -27,7 +27,7 @@ export function namedFiles(
 }
 
 export function namesInKustomization(all: Contents, path: string): readonly NamedPath[] {
-  const words = KUSTOMIZATIONS.includes(posix.basename(path)) ? wordsOf(decodeText(all.get(path) ?? '')) : [];
+  const words = KUSTOMIZATIONS.includes(posix.basename(path)) ? wordsOf(shownText(all.get(path) ?? '')) : [];
   return words
     .filter((word) => !posix.isAbsolute(word))
     .map((word) => ({ path: posix.join(path, '..', word), folders: 'source' }));

@@ -2,7 +2,7 @@
 // the setting's.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
-import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
+import { sourceText } from '../../lab-cluster/base/text/file-text.ts';
 import { releaseChoiceFor } from '../../lab-cluster/manifests/project/config/release-choice.ts';
 import { CONFIG_FILE } from '../../lab-cluster/manifests/project/project-root.ts';
 import { chosenRelease, type ReleaseChoice } from '../../lab-cluster/index.ts';
@@ -83,7 +83,7 @@ export class KubernetesVersion implements vscode.Disposable {
     const uri = vscode.Uri.joinPath(folder, CONFIG_FILE);
     // After a reload, the cluster would wait long for a request through the window.
     if (host.diskFolder(folder) !== undefined && !(await host.files.exists(host.pathOf(uri)))) return {};
-    const text = decodeText(await vscode.workspace.fs.readFile(uri));
+    const text = sourceText(await vscode.workspace.fs.readFile(uri));
     if (this.#isDisposed || !/kubernetes|featureGates/.test(text)) return {};
     return (await this.#reader.call('checkConfig', { path: pathOf(uri), text })).choice;
   }

@@ -1,5 +1,5 @@
 // A real folder as VS Code shows it: with unsaved text and the trash. It may be on a disk, or in a virtual workspace.
-import { decodeText, withReplacementCharacters } from '../../lab-cluster/base/text/file-text.ts';
+import { shownText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { toByteArray } from '../../lab-cluster/base/text/byte-text.ts';
@@ -86,7 +86,7 @@ export class EditorFolder implements RealFolder {
 
 /** The shell has seen the unsaved text. Its result replaces that text, as an edit that the user can undo. */
 async function replaceText(document: vscode.TextDocument, bytes: Uint8Array): Promise<void> {
-  const text = withReplacementCharacters(decodeText(bytes));
+  const text = shownText(bytes);
   const edit = new vscode.WorkspaceEdit();
   // An edit alone would get the line ends of the document.
   const lineEnds = vscode.TextEdit.setEndOfLine(text.includes('\r\n') ? vscode.EndOfLine.CRLF : vscode.EndOfLine.LF);

@@ -1,5 +1,5 @@
 // Finds a field of a stored object in the file that the object was applied from, as that file is now.
-import { decodeText, withReplacementCharacters } from '../../lab-cluster/base/text/file-text.ts';
+import { shownText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import type { Place, Problem } from '../../lab-cluster/pictures/diagram-types.ts';
 import { parseRef } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -178,5 +178,5 @@ function openDocument(uri: vscode.Uri): vscode.TextDocument | undefined {
 }
 
 async function textAt(uri: vscode.Uri): Promise<string> {
-  return openDocument(uri)?.getText() ?? withReplacementCharacters(decodeText(await vscode.workspace.fs.readFile(uri)));
+  return openDocument(uri)?.getText() ?? shownText(await vscode.workspace.fs.readFile(uri));
 }

@@ -17,7 +17,7 @@ export function showManual(query: string, output: Output, root = packageFolder()
   }
   const { terminal } = output;
   for (const { text, tone = 'plain', isProse } of loadHelp().manualLines(
-    JSON.parse(decodeText(readFileSync(file))) as Manual,
+    JSON.parse(decodeText(readFileSync(file), file)) as Manual,
     query,
   )) {
     if (terminal === undefined) output.out(text);

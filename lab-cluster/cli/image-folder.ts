@@ -1,7 +1,7 @@
 // Reads the descriptions of the user's own container images from a folder of YAML files. All errors are thrown as one.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { decodeText } from '../base/text/file-text.ts';
+import { sourceText } from '../base/text/file-text.ts';
 import { type ImageDefinition, readImageText } from '../index.ts';
 
 const MAX_FILES = 1_000;
@@ -19,7 +19,7 @@ export function readImageFolder(folder: string, setting = '--images'): readonly 
     const read =
       statSync(file).size > MAX_BYTES
         ? { ok: false as const, problems: ['larger than 1 MB'] }
-        : readImageText(decodeText(readFileSync(file)));
+        : readImageText(sourceText(readFileSync(file)));
     if (read.ok) return read.image;
     problems.push(...read.problems.map((problem) => `${file}: ${problem}`));
     return [];

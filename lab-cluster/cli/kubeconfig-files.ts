@@ -4,7 +4,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { decodeText, encodingProblem } from '../base/text/file-text.ts';
+import { decodeText, EncodingError } from '../base/text/file-text.ts';
 import { isMap, type JsonMap, stringAt } from '../clients/kubectl/values.ts';
 
 export interface KubeconfigFile {
@@ -93,12 +93,12 @@ function realPathOf(file: string): string {
 function readConfig(file: string): JsonMap {
   let text: string;
   try {
-    text = decodeText(readFileSync(file));
+    text = decodeText(readFileSync(file), file);
   } catch (error) {
-    throw new Error(`the kubeconfig ${file} cannot be read: ${String(error)}`);
+    throw new Error(
+      `the kubeconfig ${file} cannot be read: ${error instanceof EncodingError ? error.reason : String(error)}`,
+    );
   }
-  const invalid = encodingProblem(text);
-  if (invalid !== undefined) throw new Error(`the kubeconfig ${file} cannot be read: ${invalid.message}`);
   let config: unknown;
   try {
     config = parse(text, { logLevel: 'error' }) ?? {};

@@ -53,8 +53,7 @@ const LESSON =
 /** A lesson with invalid bytes loads, and its check begins with a warning. */
 const LESSON_FILE = {
   ...ANY_FORM,
-  shows: (bytes: Buffer) =>
-    bytes.includes('üß', 'latin1') ? 'Windows-1252 (ANSI): save it as UTF-8","isWarning":true' : 'Grüße',
+  shows: (bytes: Buffer) => (bytes.includes('üß', 'latin1') ? 'Save the file as UTF-8","isWarning":true' : 'Grüße'),
   read(folder: string): string {
     const lesson = lessonAt(folder);
     return JSON.stringify(lesson.misread === undefined ? lesson : trialsOf(lesson).next().value);
@@ -116,7 +115,7 @@ test.each<FileKind & { readonly read: (folder: string) => string }>([
 test('the editor warns where it could not decode a manifest, and leaves other YAML alone', () => {
   const text = configMapText('Gr\ufffd');
   expect(readingOf('-', text).problems).toMatchObject([
-    { start: text.length - 2, message: expect.stringContaining('Windows-1252') },
+    { start: text.length - 2, message: expect.stringContaining('save it as UTF-8') },
   ]);
   expect(readingOf('-', 'a: \ufffd').problems).toEqual([]);
 });

@@ -153,7 +153,7 @@ describe('a kubeconfig that cannot be changed', () => {
     [
       'bytes that are no text',
       Buffer.from([0x61, 0xff, 0xfe, 0x00]),
-      /config cannot be read: line 1 .*Windows-1252.*\. The file/,
+      /config cannot be read: line 1 is not valid UTF-8\..*\. The file/,
     ],
   ])('is left as it was and named in the error: %s', async (_what, content, problem) => {
     writeFileSync(file, content);

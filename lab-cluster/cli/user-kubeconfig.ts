@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { decodeText, encodeLike, encodingProblem } from '../base/text/file-text.ts';
+import { decodeText, encodeLike, encodingProblem, sourceText } from '../base/text/file-text.ts';
 import type { Serving } from '../host/gateway.ts';
 import { isAlive } from '../host/node/disk/directory-lock.ts';
 import { addCluster, hasNoEntries, type ClusterAccess, type Owner, removeCluster } from './kubeconfig-merge.ts';
@@ -88,7 +88,7 @@ export async function removeEntries({ file, name, access, written, afterwards }:
 }
 
 function editable(bytes: Buffer): { readonly text: string; readonly encode: (changed: string) => Buffer } {
-  const text = decodeText(bytes);
+  const text = sourceText(bytes);
   const invalid = encodingProblem(text);
   if (invalid !== undefined) throw new Error(`cannot be read: ${invalid.message}`);
   return { text, encode: (changed) => Buffer.from(encodeLike(bytes, changed)) };
@@ -105,7 +105,7 @@ function about<T>(file: string, act: () => T): T {
 
 /** Reads the access data from the kubeconfig that the server has written. */
 function accessIn(file: string): ClusterAccess {
-  const { clusters, users } = parse(decodeText(readFileSync(file))) as OwnKubeconfig;
+  const { clusters, users } = parse(decodeText(readFileSync(file), file)) as OwnKubeconfig;
   return {
     server: clusters[0].cluster.server,
     authority: clusters[0].cluster['certificate-authority-data'],

@@ -19,6 +19,9 @@ export const installGatewayApi = defineCommand({
     const contents = await Promise.all(
       files.map(async (file) => await vscode.workspace.fs.readFile(vscode.Uri.joinPath(folder, file))),
     );
-    await applyText(app, { text: contents.map((bytes) => decodeText(bytes)).join('---\n'), source: 'gateway-api' });
+    await applyText(app, {
+      text: contents.map((bytes) => decodeText(bytes, 'gateway-api')).join('---\n'),
+      source: 'gateway-api',
+    });
   },
 });

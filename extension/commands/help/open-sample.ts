@@ -35,5 +35,5 @@ async function sampleDocument(app: App, name: string): Promise<vscode.TextDocume
 }
 
 async function textOf(file: vscode.Uri): Promise<string> {
-  return decodeText(await vscode.workspace.fs.readFile(file));
+  return decodeText(await vscode.workspace.fs.readFile(file), file.path);
 }

@@ -1,7 +1,7 @@
 // The learner's folder of a project, which all its milestones share. Before anything replaces their work, it copies the
 // whole folder.
 import { host } from '#host';
-import { decodeText } from '../../../lab-cluster/base/text/file-text.ts';
+import { sourceText } from '../../../lab-cluster/base/text/file-text.ts';
 import { posix } from '../../../lab-cluster/base/text/slash-paths.ts';
 import { isHidden } from '../../../lab-cluster/features/hand-in/privacy/read-files.ts';
 import type { Lesson, LessonFolder } from '../../../lab-cluster/index.ts';
@@ -262,7 +262,7 @@ function isExportOf(folder: FolderBytes, exported: FolderBytes): boolean {
 function textsOf(content: FolderBytes): LessonFolder {
   const small = [...content].filter(([, bytes]) => bytes.length <= MAX_TEXT_BYTES);
   return Object.fromEntries(
-    small.map(([path, bytes]) => [path, decodeText(bytes)] as const).filter(([, text]) => !text.includes('\0')),
+    small.map(([path, bytes]) => [path, sourceText(bytes)] as const).filter(([, text]) => !text.includes('\0')),
   );
 }
 

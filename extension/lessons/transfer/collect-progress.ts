@@ -1,5 +1,5 @@
 // Collects the content of a progress file. Like a hand-in, it leaves out the hidden files that nothing reads.
-import { decodeText } from '../../../lab-cluster/base/text/file-text.ts';
+import { sourceText } from '../../../lab-cluster/base/text/file-text.ts';
 import { isHidden, isNameList, unreadHiddenFiles } from '../../../lab-cluster/features/hand-in/privacy/read-files.ts';
 import type { NeededPaths } from '../../../lab-cluster/features/hand-in/privacy/script-paths.ts';
 import {
@@ -119,7 +119,7 @@ async function unreadFilesOf(
   }: { readonly catalog: Catalog; readonly entries: readonly CatalogEntry[]; readonly works: Works },
 ): Promise<readonly string[]> {
   if ([...files.keys()].every((path) => !isHidden(path) || isNameList(path))) return [];
-  const texts = Object.fromEntries([...files].map(([path, bytes]) => [path, decodeText(bytes)]));
+  const texts = Object.fromEntries([...files].map(([path, bytes]) => [path, sourceText(bytes)]));
   const attempts = entries.flatMap((entry) => works.get(stepIdOf(entry)) ?? []);
   const commands = attempts.flatMap(({ text }) => commandsOf(readWork(text))).map(({ line }) => line);
   return unreadHiddenFiles(texts, { lessons: await lessonsOf(catalog, entries), commands }).filter(

@@ -57,7 +57,7 @@ export class ProgressTransfer implements vscode.Disposable {
     if (uri === undefined) return;
     const isTooLarge = (await vscode.workspace.fs.stat(uri)).size > MAX_FILE_BYTES;
     if (isTooLarge) throw new Error(`The file was not imported, because it is larger than ${MAX_FILE_MEGABYTES} MB.`);
-    const imported = readProgressFile(decodeText(await vscode.workspace.fs.readFile(uri)), host.platform);
+    const imported = readProgressFile(decodeText(await vscode.workspace.fs.readFile(uri), uri.path), host.platform);
     if (typeof imported === 'string') throw new Error(`The file was not imported, because ${imported}.`);
     const { records, attempts, works, solutions, projects } = imported;
     const own = await handIns.allWork([...works.keys()]);

@@ -1,6 +1,6 @@
 // Fingerprints of the files behind a result, which tell whether they have changed, also while the window was closed.
 import { host } from '#host';
-import { decodeText, withReplacementCharacters } from '../../../lab-cluster/base/text/file-text.ts';
+import { shownText } from '../../../lab-cluster/base/text/file-text.ts';
 import { hashText } from '../../../lab-cluster/base/text/hash-text.ts';
 import { posix } from '../../../lab-cluster/base/text/slash-paths.ts';
 import { vscode } from '../../vscode.ts';
@@ -48,6 +48,6 @@ async function namesIn(folder: string): Promise<string> {
 /** An editor may change the line ends of a file that it opens. */
 async function textAt(uri: vscode.Uri): Promise<string> {
   const edited = vscode.workspace.textDocuments.find((each) => each.isDirty && String(each.uri) === String(uri));
-  const text = edited?.getText() ?? withReplacementCharacters(decodeText(await vscode.workspace.fs.readFile(uri)));
+  const text = edited?.getText() ?? shownText(await vscode.workspace.fs.readFile(uri));
   return text.replaceAll('\r\n', '\n');
 }

@@ -1,6 +1,6 @@
 // The open documents of the page. Those of files are saved shortly after each edit, and follow changes of their file.
 import type * as api from 'vscode';
-import { decodeText, encodingProblem } from '../../../lab-cluster/base/text/file-text.ts';
+import { encodingProblem, sourceText } from '../../../lab-cluster/base/text/file-text.ts';
 import { textOf } from '../../lab/errors.ts';
 import {
   Disposable,
@@ -165,7 +165,7 @@ export class Documents {
   async #read(uri: Uri): Promise<string> {
     const provider = this.#contents.get(uri.scheme);
     if (provider !== undefined) return (await provider.provideTextDocumentContent(uri, NO_CANCELLATION)) ?? '';
-    const text = decodeText(await this.#files.fs.readFile(uri));
+    const text = sourceText(await this.#files.fs.readFile(uri));
     const invalid = encodingProblem(text);
     if (invalid === undefined) return text;
     throw new Error(

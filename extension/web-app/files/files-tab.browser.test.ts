@@ -71,7 +71,7 @@ test('uploads and downloads files with their line ends, and replaces none withou
   await upload(tab, { 'latin.yaml': Buffer.from([0xe4]) });
   await message(
     tab,
-    'latin.yaml cannot be opened, because line 1 is not valid UTF-8. The file may be in Windows-1252 (ANSI): save it as UTF-8.',
+    'latin.yaml cannot be opened, because line 1 is not valid UTF-8. Save the file as UTF-8.',
   ).waitFor();
   expect(await fileNames(tab)).toEqual(['first-app.yaml', 'latin.yaml', 'windows.yaml']);
 });

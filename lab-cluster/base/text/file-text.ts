@@ -1,6 +1,5 @@
-// Turns the bytes of a user's file into text. Decoding never fails and loses nothing: an invalid byte stays in the
-// text, as `stringOfBytes` writes it. So a file may pass through as data, and the code that parses it asks
-// `encodingProblem`.
+// Turns the bytes of a user's file into text: UTF-8, or UTF-16 after a byte order mark (BOM), as Windows PowerShell
+// writes it. The mark is dropped, and no other encoding is guessed.
 import { fromByteArray, toByteArray } from './byte-text.ts';
 import { stringOfBytes, utf8ByteText } from './utf8.ts';
 
@@ -27,14 +26,43 @@ export const MAX_FILE_BYTES = 32_000_000;
 const UTF8_MARK = '\xef\xbb\xbf';
 const INVALID_BYTES = /[\udc80-\udcff]/gu;
 
-/** UTF-8, or UTF-16 after a byte order mark (BOM), as Windows PowerShell writes it. The mark is dropped. */
-export function decodeText(bytes: FileBytes): string {
-  return decode(bytes, encodingOf(bytes));
+/** The error of `decodeText`. */
+export class EncodingError extends Error {
+  /** Continues "FILE: ". */
+  readonly reason: string;
+
+  constructor(file: string, bytes: FileBytes) {
+    const reason = encodingProblem(sourceTextAsUtf8(bytes))?.message ?? 'it is not text';
+    super(`${file}: ${reason}`);
+    this.reason = reason;
+  }
+}
+
+/** Throws `EncodingError`, which names `file`, if a byte is invalid. */
+export function decodeText(bytes: FileBytes, file: string): string {
+  const text = validText(bytes);
+  if (text === undefined) throw new EncodingError(file, bytes);
+  return text;
+}
+
+/** For a text that is only shown or searched. Invalid bytes become U+FFFD, as in an editor. */
+export function shownText(bytes: FileBytes): string {
+  return new TextDecoder(encodingOf(bytes), { fatal: false }).decode(arrayOf(bytes));
+}
+
+/**
+ * For manifests, charts and the files beside them. Invalid bytes stay in the text, as in a string of Go, and the code
+ * that parses it asks `encodingProblem`. An error at this point would come too early: the real Helm and kustomize
+ * accept such bytes in a template's comment, and pass them on unchanged in a data file.
+ */
+export function sourceText(bytes: FileBytes): string {
+  if (typeof bytes === 'string' && !/[\x80-\xff]/.test(bytes)) return bytes;
+  return validText(bytes) ?? sourceTextAsUtf8(bytes);
 }
 
 /** For files that the real tool cannot read in UTF-16. */
-export function decodeUtf8Only(bytes: FileBytes): string {
-  return decode(bytes, 'utf-8');
+export function sourceTextAsUtf8(bytes: FileBytes): string {
+  return stringOfBytes(typeof bytes === 'string' ? bytes : fromByteArray(bytes)).replace(/^\ufeff/, '');
 }
 
 export function isUtf16(bytes: FileBytes): boolean {
@@ -48,7 +76,7 @@ export function encodingProblem(text: string): EncodingProblem | undefined {
   if (/^(?:\udcff\udcfe|\udcfe\udcff)/.test(text))
     return { offset, line: 0, isUtf16: true, message: 'the file is in UTF-16. Save it as UTF-8' };
   const line = text.slice(0, offset).split('\n').length - 1;
-  const message = `line ${line + 1} is not valid UTF-8. The file may be in Windows-1252 (ANSI): save it as UTF-8`;
+  const message = `line ${line + 1} is not valid UTF-8. Save the file as UTF-8`;
   return { offset, line, isUtf16: false, message };
 }
 
@@ -73,13 +101,16 @@ export function encodeLike(original: FileBytes, text: string): Uint8Array {
   return new Uint8Array(view.buffer);
 }
 
-function decode(bytes: FileBytes, encoding: Encoding): string {
-  if (typeof bytes === 'string' && !/[\x80-\xff]/.test(bytes)) return bytes;
+function validText(bytes: FileBytes): string | undefined {
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(typeof bytes === 'string' ? toByteArray(bytes) : bytes);
+    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(arrayOf(bytes));
   } catch {
-    return stringOfBytes(typeof bytes === 'string' ? bytes : fromByteArray(bytes)).replace(/^\ufeff/, '');
+    return undefined;
   }
+}
+
+function arrayOf(bytes: FileBytes): Uint8Array {
+  return typeof bytes === 'string' ? toByteArray(bytes) : bytes;
 }
 
 function encodingOf(bytes: FileBytes): Encoding {

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { decodeText } from '../../base/text/file-text.ts';
+import { shownText } from '../../base/text/file-text.ts';
 import { readText } from '../../manifests/validation/manifest-file.node.ts';
 import type { GivenFile } from '../../features/hand-in/class/class-types.ts';
 import { Archives } from '../../features/hand-in/class/archives.ts';
@@ -72,7 +72,7 @@ export function hasHandIns({ lesson, submission }: GradeArguments): boolean {
       if (isArchive(file)) return { file, kind: 'archive' };
       return {
         file,
-        kind: file.endsWith(`.${HAND_IN_EXTENSION}`) ? 'hand-in' : kindOfFile(decodeText(startOf(place))),
+        kind: file.endsWith(`.${HAND_IN_EXTENSION}`) ? 'hand-in' : kindOfFile(shownText(startOf(place))),
       };
     });
     if (files.some(({ file }) => /^(?:solution|task-\d+)\.sh$/.test(file))) return false;

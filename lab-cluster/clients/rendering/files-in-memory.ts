@@ -1,6 +1,6 @@
 // Source files whose contents a caller has already.
 import { toByteArray } from '../../base/text/byte-text.ts';
-import { decodeText } from '../../base/text/file-text.ts';
+import { sourceText } from '../../base/text/file-text.ts';
 import { utf8ByteText } from '../../base/text/utf8.ts';
 import type { SourceFiles } from './rendering.ts';
 
@@ -18,7 +18,7 @@ export function filesInMemory(given: Readonly<Record<string, string | Uint8Array
   return {
     text(path) {
       const content = contents.get(path);
-      return typeof content === 'object' ? decodeText(content) : content;
+      return typeof content === 'object' ? sourceText(content) : content;
     },
     bytes(path) {
       const content = contents.get(path);

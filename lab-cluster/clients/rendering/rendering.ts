@@ -9,7 +9,7 @@ export interface Place {
 
 /** The files that may be read. All paths are absolute, with `/` between folders. */
 export interface SourceFiles {
-  /** As `decodeText` reads it. Undefined if there is no such file. */
+  /** As `sourceText` reads it. Undefined if there is no such file. */
   text(path: string): string | undefined;
   /** The content of a file that need not be text, such as a packed chart. */
   bytes(path: string): Uint8Array | undefined;

@@ -2,7 +2,7 @@
 // kube-scheduler.
 // Simplified: the installer of a real cluster names the file in a flag, and reads no ConfigMap.
 import { configMaps } from '../../api/core/config-map/kind.ts';
-import { decodeText } from '../../base/text/file-text.ts';
+import { sourceText } from '../../base/text/file-text.ts';
 import { createNetTransport } from '../../components/client/net-transport.ts';
 import { createClient } from '../../components/client/rest-client.ts';
 import { hasHostFiles, hostFiles } from '../../components/node/pod-volumes.ts';
@@ -20,7 +20,7 @@ export function* schedulerConfiguration(process: Sim): Task<string | undefined> 
   const sim = process.child('installer');
   if (hasHostFiles(sim.machine)) {
     const file = filesOf(hostFiles(sim.machine), { nowS: 0 }).readFile(FILE);
-    if (file.ok) return decodeText(file.value);
+    if (file.ok) return sourceText(file.value);
   }
   const client = createClient(sim, createNetTransport(sim), { name: 'installer', user: ADMIN });
   for (;;) {

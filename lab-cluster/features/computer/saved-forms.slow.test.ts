@@ -26,8 +26,7 @@ const MANIFEST: FileKind = {
   ...ANY_FORM,
   name: 'a.yaml',
   text: configMapText('|\n    Grüße'),
-  shows: (bytes) =>
-    bytes.includes('Grü', 'latin1') ? 'Windows-1252 (ANSI): save it as UTF-8\nGr\ufffd\ufffde\n' : 'Grüße\n',
+  shows: (bytes) => (bytes.includes('Grü', 'latin1') ? 'Save the file as UTF-8\nGr\ufffd\ufffde\n' : 'Grüße\n'),
 };
 const SET_FILE: FileKind = { ...EXACT_BYTES, name: 'a', others: chartShowing('b64enc .Values.text') };
 

@@ -16,7 +16,7 @@ export function editorFiles(service: FileService): Required<Pick<LabExtras, 'dis
   const read = async (path: string, maxBytes: number): Promise<Uint8Array> =>
     (await service.read({ path, maxBytes })) ?? Promise.reject(new Error(`it is larger than ${maxBytes / MIB} MiB`));
   const userFiles: UserFiles = {
-    readImportFile: async (path) => decodeText(await read(path, MAX_IMPORT_BYTES)),
+    readImportFile: async (path) => decodeText(await read(path, MAX_IMPORT_BYTES), path),
     readSessionFile: async (path) => unpacked(await read(path, MAX_SESSION_BYTES)),
     async saveSession(path, session) {
       const packed = streamOf(new TextEncoder().encode(session.text)).pipeThrough(new CompressionStream('gzip'));

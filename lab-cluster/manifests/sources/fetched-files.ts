@@ -1,7 +1,7 @@
 // The user's files for a web worker, which must ask the editor for each one. Renderers cannot wait, so a trial run
 // finds what they read.
 import { toByteArray } from '../../base/text/byte-text.ts';
-import { decodeText } from '../../base/text/file-text.ts';
+import { sourceText } from '../../base/text/file-text.ts';
 import { utf8ByteText } from '../../base/text/utf8.ts';
 import { foldersAbove } from '../validation/warnings/folders.ts';
 import type { SourceFiles } from '../../clients/rendering/rendering.ts';
@@ -32,7 +32,7 @@ export class FetchedFiles {
     return {
       text(path) {
         const content = unsaved(path) ?? saved(path);
-        return typeof content === 'object' ? decodeText(content) : content;
+        return typeof content === 'object' ? sourceText(content) : content;
       },
       bytes(path) {
         const text = unsaved(path);

@@ -2,7 +2,7 @@
 // around them.
 import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { decodeText, MAX_FILE_BYTES } from '../../base/text/file-text.ts';
+import { MAX_FILE_BYTES, sourceText } from '../../base/text/file-text.ts';
 import { type FileRole, roleOf } from './file-role.ts';
 
 /** `-` is standard input. Throws if the file is too large, without reading all of it. */
@@ -17,7 +17,7 @@ export function readText(file: string): string {
         : readFileSync(descriptor);
     if (bytes === undefined)
       throw new Error(`it is larger than the limit of ${MAX_FILE_BYTES / 1_000_000} MB. Split it into several files`);
-    return decodeText(bytes);
+    return sourceText(bytes);
   } finally {
     if (file !== '-') closeSync(descriptor);
   }

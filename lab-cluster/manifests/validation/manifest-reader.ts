@@ -181,7 +181,7 @@ function withEncodingWarning(text: string, reading: Reading): Reading {
   const start = text.indexOf('\ufffd');
   if (start < 0 || reading.documents.length === 0) return reading;
   const message =
-    'This character could not be decoded. If the file is in Windows-1252 (ANSI), reopen it with that encoding and save it as UTF-8.';
+    'This character could not be decoded. If the file has another encoding, reopen it with that encoding and save it as UTF-8.';
   return {
     ...reading,
     problems: [...reading.problems, { start, end: start + 1, severity: 'warning', code: 'file', message, fixes: [] }],

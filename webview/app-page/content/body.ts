@@ -1,5 +1,5 @@
 // Reads the type and the text of a response.
-import { decodeText, withReplacementCharacters } from '../../../lab-cluster/base/text/file-text.ts';
+import { shownText } from '../../../lab-cluster/base/text/file-text.ts';
 import type { PageResponse } from '../protocol.ts';
 
 export function headerValues({ headers }: PageResponse, name: string): readonly string[] {
@@ -16,5 +16,5 @@ export function textOf(response: PageResponse): string {
   const meta = mediaType(response) === 'text/html' ? response.body.slice(0, 1024).match(/<meta[^>]*>/gi) : null;
   const declarations = [...headerValues(response, 'content-type'), ...(meta ?? [])].join(' ');
   const isLatin1 = /charset=["']?(?:iso-8859-1\b|latin1|windows-1252)/i.test(declarations);
-  return isLatin1 ? response.body : withReplacementCharacters(decodeText(response.body));
+  return isLatin1 ? response.body : shownText(response.body);
 }

@@ -1,6 +1,6 @@
 // `docker build`: reads the context and the Dockerfile, builds the target, and says what the image only assumes.
 import type { Task } from '../../../base/sim/sim.ts';
-import { decodeUtf8Only, encodingProblem, withReplacementCharacters } from '../../../base/text/file-text.ts';
+import { encodingProblem, sourceTextAsUtf8, withReplacementCharacters } from '../../../base/text/file-text.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { type ImageRecipe, splitVariable, type Unknowns } from '../../../components/node/images/built/built-image.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
@@ -153,7 +153,7 @@ function contextOf({ tool, process: { files } }: Call, root: Bytes, dockerfile: 
 
 /** Simplified: Docker does not recognise UTF-16. It finds no valid instruction or pattern in such a file. */
 function textOf(path: Bytes, content: Bytes): string {
-  const text = decodeUtf8Only(content);
+  const text = sourceTextAsUtf8(content);
   const problem = encodingProblem(text);
   if (problem?.isUtf16 !== true) return withReplacementCharacters(text);
   const message = `${toText(path)}: ${problem.message}`;

@@ -1,6 +1,6 @@
 // Loads a chart with its subcharts from a folder or an archive. Models pkg/chart/v2/loader.
 import { fromByteArray } from '../../../base/text/byte-text.ts';
-import { decodeText, encodingProblem } from '../../../base/text/file-text.ts';
+import { encodingProblem, sourceText } from '../../../base/text/file-text.ts';
 import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { bytesOfString, quoted } from '../../go-template/strings.ts';
 import { TextCache } from '../../go-template/text-cache.ts';
@@ -137,7 +137,7 @@ function withUtf16Decoded(file: ChartFile): ChartFile {
   // Simplified: Helm loads the chart, and then finds no action in the template, or no JSON in the schema.
   if (UTF8_FILES.test(file.name))
     throw new ChartError(`cannot load ${file.name}: ${problem.message}`, placeIn(file, 0, 1));
-  return PLAIN_YAML_FILES.test(file.name) ? { ...file, text: decodeText(bytesOfString(file.text)) } : file;
+  return PLAIN_YAML_FILES.test(file.name) ? { ...file, text: sourceText(bytesOfString(file.text)) } : file;
 }
 
 function chartOf(given: readonly ChartFile[], loading: Loading, depth: number): Chart {

@@ -1,5 +1,5 @@
 // Reads the files of a packed chart. Models pkg/chart/loader/archive.
-import { decodeUtf8Only } from '../../../base/text/file-text.ts';
+import { sourceTextAsUtf8 } from '../../../base/text/file-text.ts';
 import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { TarReader } from '../../../unix/archive/tar-reader.ts';
 import { decompress, GZIP_START } from '../../../unix/compress/gzip-format.ts';
@@ -51,7 +51,7 @@ function filesOf(reader: TarReader, path: string): readonly ChartFile[] {
     const content = resultOf(reader.content(step.entry.sizeBytes));
     if (content === undefined) throw new ChartError('unexpected EOF');
     if (step.entry.type !== 'folder')
-      files.push({ name: nameOf(written), text: decodeUtf8Only(content), path, offset: undefined });
+      files.push({ name: nameOf(written), text: sourceTextAsUtf8(content), path, offset: undefined });
   }
   if (files.length === 0) throw new ChartError('no files in chart archive');
   return files;

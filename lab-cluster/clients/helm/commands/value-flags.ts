@@ -1,6 +1,6 @@
 // The flags that give values to a chart: `--values` and the five kinds of `--set`.
 import type { Task } from '../../../base/sim/sim.ts';
-import { decodeUtf8Only } from '../../../base/text/file-text.ts';
+import { sourceTextAsUtf8 } from '../../../base/text/file-text.ts';
 import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { runFetching } from '../../../unix/download.ts';
 import { fail } from '../../kubectl/cli/errors.ts';
@@ -33,7 +33,7 @@ export function* valuesOfFlags(ctx: HelmContext, flags: FlagValues<typeof valueF
   const files: ValuesFile[] = [];
   for (const name of flags.values) {
     const bytes = yield* bytesOf(ctx, name);
-    files.push({ name, path: ctx.absolute(name), text: decodeUtf8Only(bytes) });
+    files.push({ name, path: ctx.absolute(name), text: sourceTextAsUtf8(bytes) });
   }
   const awaited = new Map<string, string>();
   for (const name of new Set(flags['set-file'].join().match(/(?<==)(?:-|https?:\/\/[^,]*)(?=,|$)/g)))

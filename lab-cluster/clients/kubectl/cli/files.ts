@@ -1,7 +1,7 @@
 // Reads and writes the files of the user's computer for kubectl, with Go's error messages.
 import type { Task } from '../../../base/sim/sim.ts';
 import { toByteArray } from '../../../base/text/byte-text.ts';
-import { decodeText } from '../../../base/text/file-text.ts';
+import { sourceText } from '../../../base/text/file-text.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { errorText } from '../../../unix/files/error-text.ts';
 import type { Errno } from '../../../unix/files/files.ts';
@@ -33,7 +33,7 @@ export function readBytes(process: Pick<Process, 'files'>, path: string): Bytes 
 }
 
 export function readText(process: Pick<Process, 'files'>, path: string): string {
-  return decodeText(readBytes(process, path));
+  return sourceText(readBytes(process, path));
 }
 
 /** Also creates the folders above the file. */
@@ -53,7 +53,7 @@ export function sourceFilesOf({ files }: Pick<Process, 'files'>): SourceFiles {
     return content.ok ? convert(content.value) : undefined;
   };
   return {
-    text: (path) => read(path, decodeText),
+    text: (path) => read(path, sourceText),
     bytes: (path) => read(path, toByteArray),
     names(folder) {
       const listed = files.list(toBytes(folder));

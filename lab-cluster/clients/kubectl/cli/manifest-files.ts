@@ -1,7 +1,7 @@
 // Reads the objects that `-f` names: files, folders, standard input, and URLs.
 // Models cli-runtime/pkg/resource/visitor.go.
 import type { Task } from '../../../base/sim/sim.ts';
-import { decodeText, encodingProblem, withReplacementCharacters } from '../../../base/text/file-text.ts';
+import { encodingProblem, sourceText, withReplacementCharacters } from '../../../base/text/file-text.ts';
 import { loadDownloads } from '../../../components/network/downloads/load-downloads.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { download, overHttps } from '../../../unix/download.ts';
@@ -70,7 +70,7 @@ function* readUrl(ctx: Context, url: string): Task<ManifestFile | KubectlError> 
 
 /** Simplified: kubectl replaces invalid bytes without a warning. */
 function* decoded(ctx: Context, source: string, bytes: Bytes): Task<ManifestFile> {
-  const text = decodeText(bytes);
+  const text = sourceText(bytes);
   const problem = encodingProblem(text);
   if (problem !== undefined) yield* ctx.warn(`${source}: ${problem.message}`);
   return { source, text: withReplacementCharacters(text) };

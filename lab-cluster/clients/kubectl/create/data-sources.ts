@@ -1,7 +1,7 @@
 // Collects the data of a ConfigMap or Secret from literals, files and env files, for `kubectl create`.
 import { configMapKey } from '../../../api/shared/names/names.ts';
 import { base64OfLatin } from '../../../base/text/base64.ts';
-import { decodeUtf8Only, encodingProblem } from '../../../base/text/file-text.ts';
+import { encodingProblem, sourceTextAsUtf8 } from '../../../base/text/file-text.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { errorText } from '../../../unix/files/error-text.ts';
 import type { Bytes, Process } from '../../../unix/program.ts';
@@ -89,7 +89,7 @@ function fromFile(process: FileReader, source: string): readonly Entry[] {
 /** A line with only a name takes its value from the environment. */
 function fromEnvFile(process: FileReader, path: string, checkName: DataSources['checkName']): readonly Entry[] {
   if (isFolder(process, path)) fail('env config file cannot be a directory');
-  const text = decodeUtf8Only(readBytes(process, path));
+  const text = sourceTextAsUtf8(readBytes(process, path));
   const invalid = encodingProblem(text);
   // Simplified: kubectl prints the bytes of the line, which may be a secret.
   if (invalid !== undefined) fail(`env file ${path} contains invalid utf8 bytes: ${invalid.message}`);

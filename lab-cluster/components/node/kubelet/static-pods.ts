@@ -14,7 +14,7 @@ import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import { checkCreate, conformToKind } from '../../../api/validate-object.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
-import { decodeText } from '../../../base/text/file-text.ts';
+import { sourceText } from '../../../base/text/file-text.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 import { writeJournal } from '../journal.ts';
 import { hexIdentifier } from '../runtime/identifier.ts';
@@ -191,7 +191,7 @@ function podsOf(
   { origin, content }: Manifests,
 ): readonly Pod[] | string {
   if (source === 'http' && content === '') return [];
-  const read = readYaml(decodeText(content));
+  const read = readYaml(sourceText(content));
   if (!read.ok) return `yaml: ${read.problem}`;
   const list = read.value as { readonly kind?: unknown; readonly items?: unknown } | null;
   const items =

@@ -1,6 +1,6 @@
 // `kubelab test` in the simulated shell. It reads the computer's files, and leaves the running cluster alone.
 import type { Task } from '../../../base/sim/sim.ts';
-import { decodeText } from '../../../base/text/file-text.ts';
+import { sourceText } from '../../../base/text/file-text.ts';
 import { printable } from '../../../base/text/printable.ts';
 import { sourceFilesOf, writeText } from '../../../clients/kubectl/cli/files.ts';
 import { configFlags } from '../../../manifests/project/config/config-flags.ts';
@@ -61,7 +61,7 @@ export function* runRehearsal(
     );
   const stdin = process.descriptors.get(0);
   const input =
-    stdin && [...args.files, ...args.from].includes('-') ? decodeText(yield* readAll(process, stdin)) : undefined;
+    stdin && [...args.files, ...args.from].includes('-') ? sourceText(yield* readAll(process, stdin)) : undefined;
   const files = { ...own, text: (path: string) => (path === '-' ? input : own.text(path)) };
   const images = args.images === undefined ? [] : imagesIn(process, args.images);
   const request = { ...args, ...readApplication({ ...args, ...where, images }, files) };

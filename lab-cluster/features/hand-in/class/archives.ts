@@ -1,6 +1,7 @@
 // Unpacks the zip archives of a class in memory. Their paths are only names in the table, and never reach a disk.
 import { fromByteArray } from '../../../base/text/byte-text.ts';
-import { decodeText, encodingProblem } from '../../../base/text/file-text.ts';
+import { sourceText } from '../../../base/text/file-text.ts';
+import { validUtf8Text } from '../../../base/text/utf8.ts';
 import type { GivenFile } from './class-types.ts';
 import { HAND_IN_EXTENSION, kindOfFile } from './file-kind.ts';
 import { ARCHIVE_TOO_LARGE, HAND_IN_LIMITS, isArchive, isHidden, MAX_ENTRIES, TOO_LARGE } from './file-limits.ts';
@@ -46,7 +47,7 @@ export class Archives {
     if (entry.bytes > HAND_IN_LIMITS.bytes) return [{ file, problem: TOO_LARGE }];
     const content = await entry.content();
     if (content === undefined) return [{ file, problem: LOCKED }];
-    return isArchive(file) && depth === 0 ? this.#unpackInner(file, content) : [{ file, text: decodeText(content) }];
+    return isArchive(file) && depth === 0 ? this.#unpackInner(file, content) : [{ file, text: sourceText(content) }];
   }
 
   /**
@@ -92,7 +93,8 @@ async function entriesOf(packed: Uint8Array): Promise<readonly Entry[] | string>
 
 /** macOS writes UTF-8 without marking it, and Windows uses code page 437 or 850. */
 function decodeName(bytes: Uint8Array): string {
-  const name = decodeText(bytes);
-  if (encodingProblem(name) === undefined) return name;
-  return fromByteArray(bytes).replaceAll(/[\x80-\xff]/g, (byte) => LETTERS_OF_850[byte.charCodeAt(0) - 0x80] ?? '?');
+  const name = fromByteArray(bytes);
+  return (
+    validUtf8Text(name) ?? name.replaceAll(/[\x80-\xff]/g, (byte) => LETTERS_OF_850[byte.charCodeAt(0) - 0x80] ?? '?')
+  );
 }

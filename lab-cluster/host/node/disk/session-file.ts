@@ -49,7 +49,7 @@ export async function readSessionFile(path: string): Promise<string> {
 
 /** Reads the YAML or JSON of objects to import. */
 export async function readImportFile(path: string): Promise<string> {
-  return decodeText(await readLimited(path, MAX_IMPORT_BYTES));
+  return decodeText(await readLimited(path, MAX_IMPORT_BYTES), path);
 }
 
 /** It also reads pipes, whose size is unknown. */

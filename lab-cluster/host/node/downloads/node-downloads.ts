@@ -50,7 +50,7 @@ function textFile(file: string): StoredText {
       if (facts === undefined) return undefined;
       if (!facts.isFile() || facts.size > CACHE_MEGABYTES * 1e6)
         throw new Error(`it must be a file of at most ${CACHE_MEGABYTES} MB`);
-      if (last?.stamp !== stampOf(facts)) last = { stamp: stampOf(facts), text: decodeText(readFileSync(file)) };
+      if (last?.stamp !== stampOf(facts)) last = { stamp: stampOf(facts), text: decodeText(readFileSync(file), file) };
       return last.text;
     },
     async write(text) {

@@ -1,5 +1,5 @@
 // Finds the charts, overlays and plain manifests that a file is, or a folder contains. It renders nothing.
-import { decodeText } from '../../../base/text/file-text.ts';
+import { shownText } from '../../../base/text/file-text.ts';
 import { type FileRole, KUSTOMIZATIONS, roleOf } from '../../validation/file-role.ts';
 import { folderOf, foldersAbove } from '../../validation/warnings/folders.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
@@ -67,7 +67,7 @@ function isOtherText({ named, files }: Reading): boolean {
     return !MANIFEST_NAME.test(named) && !isOnlyManifest(text) && files.bytes(named) !== undefined;
   if (!MANIFEST_NAME.test(named)) return true;
   const start = files.bytes(named)?.subarray(0, START_BYTES);
-  return start === undefined ? /\.json$/i.test(named) : !decodeText(start).includes('apiVersion');
+  return start === undefined ? /\.json$/i.test(named) : !shownText(start).includes('apiVersion');
 }
 
 /** With a role, the named file is still checked if its overlay cannot be built. */

@@ -1,6 +1,6 @@
 // The content that a checkout would give a file of a commit, found without running a filter.
 import { createHash } from 'node:crypto';
-import { decodeText, isUtf16 } from '../../../base/text/file-text.ts';
+import { isUtf16, shownText } from '../../../base/text/file-text.ts';
 import { type CommitTree, hasHash } from './commit-tree.node.ts';
 import type { Conversion } from './conversions.node.ts';
 import type { UnreadFile } from './revision-types.ts';
@@ -44,13 +44,13 @@ export function checkedOut(
   // A filter that is not installed leaves the file as it is stored.
   if (filtered !== undefined && !(today !== undefined && hasHash(today, working.staged(path)?.hash))) return 'filter';
   const wantsCrlf =
-    today === undefined ? conversion?.writesCrlf : conversion?.storesLf && !/(?<!\r)\n/.test(decodeText(today));
+    today === undefined ? conversion?.writesCrlf : conversion?.storesLf && !/(?<!\r)\n/.test(shownText(today));
   const getsCrlf = wantsCrlf && !stored.includes(0) && !stored.includes(13);
   return getsCrlf ? replaced(stored, '\n', '\r\n') : new Uint8Array(stored);
 }
 
 function storedForm(today: Uint8Array, { storesLf, storesUtf8 }: Conversion): Uint8Array {
-  const utf8 = storesUtf8 && isUtf16(today) ? Buffer.from(decodeText(today)) : today;
+  const utf8 = storesUtf8 && isUtf16(today) ? Buffer.from(shownText(today)) : today;
   return storesLf ? replaced(utf8, '\r\n', '\n') : utf8;
 }
 

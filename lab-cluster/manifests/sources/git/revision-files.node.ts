@@ -1,6 +1,6 @@
 // The files of a Git revision, at the paths that they have in the working tree.
 import { lstatSync } from 'node:fs';
-import { decodeText, MAX_FILE_BYTES } from '../../../base/text/file-text.ts';
+import { MAX_FILE_BYTES, sourceText } from '../../../base/text/file-text.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
 import { cached } from '../../project/files/listing.ts';
 import { looksLikeManifest } from '../../validation/is-manifest.ts';
@@ -42,7 +42,7 @@ class RevisionReader {
   readonly files: RevisionFiles = {
     text: (path) => {
       const bytes = this.#bytes(path);
-      return bytes === undefined || bytes.length > MAX_FILE_BYTES ? undefined : decodeText(bytes);
+      return bytes === undefined || bytes.length > MAX_FILE_BYTES ? undefined : sourceText(bytes);
     },
     bytes: (path) => this.#bytes(path),
     names: (path) => this.#names(path),

@@ -2,7 +2,7 @@
 // Simplified: origin annotations name these folders, not the repository.
 import type { Task } from '../../../../base/sim/sim.ts';
 import { toByteArray } from '../../../../base/text/byte-text.ts';
-import { decodeText } from '../../../../base/text/file-text.ts';
+import { sourceText } from '../../../../base/text/file-text.ts';
 import type { ArchivedFile, FolderArchive } from '../../../../unix/archive/folder-archive.ts';
 import { downloadRepository, type GitHubAddress, parseGitHubAddress } from '../../../../unix/archive/github-archive.ts';
 import { toBytes, toText } from '../../../../unix/bytes.ts';
@@ -73,7 +73,7 @@ export class RemoteFiles {
       return entry?.type === 'file' ? convert(entry.content) : undefined;
     };
     return {
-      text: (path) => (isRemote(path) ? read(path, decodeText) : local.text(path)),
+      text: (path) => (isRemote(path) ? read(path, sourceText) : local.text(path)),
       bytes: (path) => (isRemote(path) ? read(path, toByteArray) : local.bytes(path)),
       names: (path) => (isRemote(path) ? this.#names.get(this.#realPath(path) ?? '') : local.names(path)),
       realPath: (path) => (isRemote(path) ? this.#realPath(path) : local.realPath?.(path)),
