@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { lazyBundles, lazyInBrowsers } from '../lib/lazy-bundles.mjs';
 import { dist, root } from '../lib/paths.mjs';
+import { latePackages } from './late-packages.mjs';
 import { narrowIndex } from './narrow-index.mjs';
 
 /** These contain nearly all of the lab. */
@@ -89,6 +90,7 @@ export function esbuildOptions({ entry, file, options }, { isDev, commit }) {
     logLevel: 'silent',
     ...options,
     plugins: [
+      latePackages,
       ...(options.plugins ?? usual),
       compactStyles,
       ...(LARGE_PROGRAMS.includes(file) ? [] : [narrowIndex(path.join(root, 'lab-cluster/index.ts'))]),
