@@ -8,6 +8,7 @@ import { root } from '../lib/paths.mjs';
  */
 const LATE_PACKAGES = [
   { name: 'fflate/browser', importer: /[\\/]unix[\\/]compress[\\/]/, names: ['Deflate', 'Inflate'] },
+  { name: '@noble/curves/nist.js', importer: /[\\/]p256\.ts$/, names: ['p256'] },
 ];
 
 export const latePackages = {

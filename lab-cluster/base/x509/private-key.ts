@@ -14,7 +14,7 @@ import {
   tagged,
   write,
 } from './der.ts';
-import { type Point, pointBytes, privateKeyFrom, publicKeyOf, sign } from './p256.ts';
+import { isPrivateKey, type Point, pointBytes, privateKeyFrom, publicKeyOf, sign } from './p256.ts';
 import { pemBlocks, pemOf } from './pem.ts';
 import { rsaKeyFrom, rsaSign } from './rsa.ts';
 
@@ -89,7 +89,7 @@ export function partsOf(bytes: Bytes): readonly Element[] {
 function ellipticFrom(parts: readonly Element[], outerCurve: Element | undefined): PrivateKey | undefined {
   const curve = outerCurve ?? elementsOf(parts.find(({ tag }) => tag === 0xa0)?.content ?? [])?.[0];
   const bytes = parts[1]?.content ?? [];
-  const isValid = curve !== undefined && oidText(curve.content) === P256 && bytes.length <= 32 && bigOf(bytes) > 0n;
+  const isValid = curve !== undefined && oidText(curve.content) === P256 && isPrivateKey(bigOf(bytes));
   return isValid ? ellipticKey(bigOf(bytes)) : undefined;
 }
 
