@@ -7,6 +7,7 @@ import { servicesBehind, workloadsBehind } from '../../../manifests/application/
 import { SERVED_KINDS } from '../../../manifests/application/assumptions/wording/cluster.ts';
 import type { Assumption } from '../../../manifests/application/model-types.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
+import { withDistinctKind } from '../../view-model/namesake.ts';
 import type { WhySource } from '../question.ts';
 import { type ContainerRun, imageAssumptionOf, settingAssumptionsOf } from './containers.ts';
 import { latestRunsOf } from './latest-runs.ts';
@@ -16,7 +17,9 @@ import { standInAssumptions } from './stand-ins.ts';
 export function startAssumptionsOf(object: KubeObject, source: WhySource): readonly Assumption[] {
   const application = source.application();
   const others = application.assumptionsOf(object).filter(({ about }) => about !== 'image');
-  const ofWorkloads = workloadsOf(object, source).flatMap((workload) => [...ofWorkload(workload, source)]);
+  const ofWorkloads = workloadsOf(withDistinctKind(object), source).flatMap((workload) => [
+    ...ofWorkload(workload, source),
+  ]);
   return [...ofWorkloads, ...others, ...standInAssumptions(object, application)];
 }
 
