@@ -23,7 +23,7 @@ function repository(config?: string | Buffer): { folder: string; file: string } 
   for (const name of ['.git', 'k8s']) mkdirSync(path.join(folder, name));
   writeFileSync(
     path.join(folder, 'k8s', 'web.yaml'),
-    flowWorkload('web', { container: 'envFrom: [{ secretRef: { name: login } }]' }),
+    flowWorkload('web', { container: 'env: [{ name: A, valueFrom: { secretKeyRef: { name: login, key: token } } }]' }),
   );
   if (config !== undefined) {
     mkdirSync(path.dirname(file));
@@ -39,9 +39,9 @@ test('the command that try prints answers its question for good', async () => {
   const words = /run: kubelab (.*)/.exec(asked.text)?.[1]?.split(' ') ?? [];
   expect(await kubelab(...words)).toEqual({
     code: 0,
-    text: expect.stringContaining('your cluster has Secret/default/login.'),
+    text: expect.stringContaining('your cluster has Secret/default/login with the key token.'),
   });
-  expect(readFileSync(file, 'utf8')).toBe('needs:\n  Secret/default/login: true\n');
+  expect(readFileSync(file, 'utf8')).toBe('needs:\n  Secret/default/login: [token]\n');
   expect((await kubelab('try', path.join(folder, 'k8s'))).code).toBe(0);
 });
 
@@ -77,6 +77,7 @@ test('does not write through a symbolic link', async () => {
 test.each([
   [[], 'name what your cluster has'],
   [['secret/db'], '"secret/db" must be KIND/NAMESPACE/NAME'],
+  [['Service/shop/db:80'], 'must be a Secret or ConfigMap with a list of keys'],
   [['Secret/shop/db', '--in', path.join(top, 'none')], 'is not a folder'],
 ])('explains what is wrong with the arguments %j', async (words, problem) => {
   expect(await kubelab('confirm', ...words)).toEqual({ code: 1, text: expect.stringContaining(problem) });

@@ -47,7 +47,7 @@ export interface ResultFinding {
   }[];
   /** Only if the mistake has just one repair, and that repair does no harm. */
   readonly fix?: (LineEdit & { readonly title: string }) | undefined;
-  /** If "My cluster has it" answers the question: the key to set under `needs`, and the top of the repository. */
+  /** If "My cluster has it" answers the question: what `kubelab confirm` takes, and the top of the repository. */
   readonly need?: { readonly key: string; readonly root: string } | undefined;
 }
 

@@ -333,11 +333,11 @@ test('the result lasts over a reload, and says whether the files have changed si
 const needsSecret = `${deploymentText('web', 1)}          envFrom: [{ secretRef: { name: login } }]\n`;
 
 test.each([
-  ['creates the config', {}, 'needs:\n  Secret/default/login: true\n'],
+  ['creates the config', {}, 'needs:\n  Secret/default/login: []\n'],
   [
     'keeps the comments of the config',
     { '.kubelab/config.yaml': 'prefer: [prod] # Ours\n' },
-    'prefer: [prod] # Ours\nneeds:\n  Secret/default/login: true\n',
+    'prefer: [prod] # Ours\nneeds:\n  Secret/default/login: []\n',
   ],
 ])('"My cluster has it" %s, and the question is not asked again', (_, config, expected) =>
   withUser({ files: { 'k8s/web.yaml': needsSecret, ...config } }, async (user) => {

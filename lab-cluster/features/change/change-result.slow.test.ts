@@ -109,7 +109,7 @@ test('an effect shows a placeholder, and not the value that was made up for it',
 test('a new Secret passes once the same change confirms it in the config', async () => {
   const [old, next] = sidesOf(workload({ main: `«${PORT}|${fromSecret('login')}»` }));
   const open = await triedChange({ 'app.yaml': old }, { 'app.yaml': next });
-  expect(open.effects[0]?.advice.text).toContain('kubelab confirm Secret/default/login');
+  expect(open.effects[0]?.advice.text).toContain('kubelab confirm Secret/default/login:token');
   const config = 'needs: {Secret/default/login: true}';
   const confirmed = await triedChange({ 'app.yaml': old }, { 'app.yaml': next, '.kubelab/config.yaml': config });
   expect(confirmed.outcome).toBe('passed');
@@ -117,6 +117,8 @@ test('a new Secret passes once the same change confirms it in the config', async
 
 test.each([
   ['true', 'not-judged'],
+  ['[token]', 'not-judged'],
+  ['[token, tokn]', 'passed'],
   ['{tokn: example}', 'passed'],
 ])('another key of a Secret that the config confirms with %s has the outcome %s', async (answer, outcome) => {
   const [old, next] = sidesOf(workload({ main: fromSecret('login', '«token|tokn»') }));

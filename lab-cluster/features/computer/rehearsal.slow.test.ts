@@ -81,8 +81,8 @@ test('kubelab try runs the working folder, and leaves the cluster alone', async 
 
 test('kubelab confirm writes the answer into the config of the working folder', async () => {
   const runner = new ScriptRunner(bootedCluster(), { files, canWait: true });
-  const { stdout } = await runner.runWaiting('kubelab confirm Secret/shop/db && cat .kubelab/config.yaml');
+  const { stdout } = await runner.runWaiting('kubelab confirm Secret/shop/db:user && cat .kubelab/config.yaml');
   expect(stdout).toBe(
-    '.kubelab/config.yaml now says that your cluster has Secret/shop/db.\nneeds:\n  Secret/shop/db: true\n',
+    '.kubelab/config.yaml now says that your cluster has Secret/shop/db with the key user.\nneeds:\n  Secret/shop/db: [user]\n',
   );
 });

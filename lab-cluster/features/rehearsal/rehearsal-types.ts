@@ -153,7 +153,7 @@ export interface Remark {
   readonly place?: FilePlace | undefined;
   /** The line that contradicts it. */
   readonly otherPlace?: FilePlace | undefined;
-  /** If "My cluster has it" answers it: the key to set under `needs` in the config. */
+  /** If "My cluster has it" answers it: what `kubelab confirm` takes. */
   readonly need?: string | undefined;
   /** It is not judged, because kubelab has made up this value. */
   readonly madeUp?: MadeUpValue | undefined;

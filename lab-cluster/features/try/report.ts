@@ -9,7 +9,7 @@ import { kindKeyOf } from '../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { matchText } from '../../manifests/project/images/match-text.ts';
 import { askedController } from '../../manifests/project/needs/ingress-needs.ts';
-import { needText } from '../../manifests/project/needs/need-text.ts';
+import { needText, uncheckedKeysText } from '../../manifests/project/needs/need-text.ts';
 import type { Need } from '../../manifests/project/needs/need-types.ts';
 import { namespaceNote, projectNotes } from '../../manifests/project/project-notes.ts';
 import { isNamed } from '../../manifests/project/release.ts';
@@ -75,6 +75,7 @@ export function reportOf(trial: Trial, findings: TrialFindings, given: Pick<TryR
 }
 
 function caveatOf(need: Need): string | undefined {
+  if (need.keys !== undefined) return uncheckedKeysText(need);
   if (need.kind === 'image' && isLocalImage(need.name))
     return 'An image that is in no registry must be pushed to one, or loaded into kind or minikube';
   const controller = askedController(need);

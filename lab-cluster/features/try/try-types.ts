@@ -112,6 +112,6 @@ export interface ReportedNeed extends ObjectName {
   readonly keys?: readonly string[] | undefined;
   readonly madeFrom?: ObjectName | undefined;
   readonly neededBy: readonly ObjectName[];
-  /** A sentence about its ingress controller: that it is retired, or which one kubelab has tried. */
+  /** A sentence about what kubelab has assumed for it, such as its keys or its ingress controller. */
   readonly caveat?: string | undefined;
 }

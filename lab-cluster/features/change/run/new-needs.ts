@@ -2,12 +2,12 @@
 // the change.
 import { isIgnored } from '../../../base/causes/ignored.ts';
 import { listed } from '../../../base/text/phrases.ts';
-import { type Advice, NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
+import { NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
 import { nameKey, objectNameOf } from '../../../manifests/application/object-names.ts';
+import { confirmationOf, unconfirmedKeys } from '../../../manifests/project/needs/confirmation.ts';
 import { needText, needTitle } from '../../../manifests/project/needs/need-text.ts';
 import type { Need, Use } from '../../../manifests/project/needs/need-types.ts';
 import { usesOfKeys } from '../../../manifests/project/needs/uses-of-keys.ts';
-import { CONFIG_FILE } from '../../../manifests/project/project-root.ts';
 import { confirmSentence } from '../../runner/result/confirm-command.ts';
 import type { Question } from '../../runner/result/ledger.ts';
 import { linesOfField } from '../../try/trial.ts';
@@ -65,14 +65,15 @@ function effectOf(
     ? `Only nodes with the label ${name} get a pod of ${titlesOf(others)}.`
     : `${titlesOf(others)} ${others.length === 1 ? 'needs' : 'need'} ${lackText(need, old, addedKeys, use)}.`;
   const { project, showPath, ignored } = next.request;
-  const key = [kind, namespace ?? next.release.namespace, name].join('/');
-  const question = questions.find((each) => each.need === key);
+  const confirmation = confirmationOf(need, next.release.namespace);
+  const question = questions.find((each) => each.need === confirmation);
   const isAccepted =
     ['new-need', reason].some((each) => isIgnored(each, name, ignored)) || isSwitchedOff(question, ignored);
-  // Confirming the object says nothing about its new keys, and one of them may be a typo.
-  const isAsked = question !== undefined || need.confirmed !== undefined;
-  const openKeys =
-    reason === 'outside-key' && isAsked ? addedKeys.filter((each) => need.confirmed?.keys.includes(each) !== true) : [];
+  // An entry that names no keys satisfies a try, but it can't have meant a key that the change adds.
+  const isAsked = question !== undefined || (reason === 'outside-key' && need.confirmed !== undefined);
+  const isOpen =
+    isAsked && (reason === 'outside-object' || unconfirmedKeys(need).some((key) => addedKeys.includes(key)));
+  const advice = `${question?.advice ?? 'Check the spelling'}. ${confirmSentence([confirmation], showPath(project.root))}`;
   const { object, path } = ofKeys[0] ?? use;
   const [line] = linesOfField(next, object, path);
   return {
@@ -82,25 +83,12 @@ function effectOf(
     fields: [],
     others,
     text,
-    advice:
-      question === undefined || openKeys.length > 0
-        ? keyAdvice(key, openKeys, need.confirmed?.keys ?? [])
-        : safe(`${question.advice}. ${confirmSentence([key], showPath(project.root))}`),
+    advice: isOpen ? safe(advice) : NO_ADVICE,
     place: line && { ...line, side: 'next' },
     fails: false,
-    isQuestion: (question !== undefined || openKeys.length > 0) && !isAccepted,
+    isQuestion: isOpen && !isAccepted,
     isAccepted,
   };
-}
-
-function keyAdvice(need: string, keys: readonly string[], confirmed: readonly string[]): Advice {
-  if (keys.length === 0) return NO_ADVICE;
-  const data = keys.map((key) => `${key}: example`).join(', ');
-  const kept = confirmed.length > 0 ? ', and keep its other keys' : '';
-  const them = keys.length === 1 ? 'this key' : 'these keys';
-  return safe(
-    `Check the spelling. If your cluster has ${them}, write \`${need}: { ${data} }\` under \`needs\` in ${CONFIG_FILE}, in place of any old entry${kept}`,
-  );
 }
 
 /** As in `kubelab try`, `--ignore missing-secret:web` names the object that needs it. */

@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { correctedNeeds } from '../../../manifests/project/config/corrected-needs.ts';
-import { assumptionText } from '../../../manifests/project/needs/need-text.ts';
+import { assumptionText, uncheckedKeysText } from '../../../manifests/project/needs/need-text.ts';
 import type { Need } from '../../../manifests/project/needs/need-types.ts';
 import { modelWithNeeds } from '../../../manifests/project/needs/needs.ts';
 import { isNamed, isNamespace, type Release } from '../../../manifests/project/release.ts';
@@ -44,6 +44,7 @@ export async function installStandIns(run: RehearsalRun): Promise<void> {
   await deleteReplacedClasses(run.api, needsOfRun(run));
   const needs = await missingNeeds(run.api, needsOfRun(run));
   for (const need of needs) run.assumptions.add(`${assumptionText(need)}.`);
+  for (const text of needs.flatMap((need) => uncheckedKeysText(need) ?? [])) run.assumptions.add(`${text}.`);
   if (needs.some(({ standIn }) => standIn.addOn?.endsWith('Controller')))
     run.assumptions.add('The controller of the routes does not fail itself, and follows the pods at once.');
   await supplyNeeds(run.api, needs, run.cluster);

@@ -8,6 +8,7 @@ import {
   flowWorkload,
   mounting,
 } from '../../../manifests/project/needs/testing.ts';
+import { withConfirmedNeeds } from '../../../manifests/project/config/confirmed-needs.ts';
 import { readProject } from '../../../manifests/project/read-project.ts';
 import { filesInMemory } from '../../../clients/rendering/files-in-memory.ts';
 import { rehearseFiles } from '../../rehearsal/callers/rehearse-files.ts';
@@ -44,6 +45,12 @@ async function expectTitle(
   const { tried, tested } = await reportsOf(documents, others);
   expect({ try: tried.title, test: tested.title }).toEqual({ try: title, test: title });
   return tried;
+}
+
+function confirming(...needs: readonly string[]): Files {
+  const confirmed = withConfirmedNeeds('', needs);
+  if (!confirmed.ok) throw new Error(confirmed.problem);
+  return { '.kubelab/config.yaml': confirmed.text };
 }
 
 const OWN_IMAGE = 'ghcr.io/acme/orders:3';
@@ -117,7 +124,7 @@ test('a question about a port names both lines', async () => {
 });
 
 test.each([
-  ['Secret/default/login', [flowWorkload('web', { container: SECRET })]],
+  ['Secret/default/login:token', [flowWorkload('web', { container: SECRET })]],
   ['ConfigMap/default/look', [flowWorkload('web', { container: 'envFrom: [{ configMapRef: { name: look } }]' })]],
   [
     'PersistentVolumeClaim/default/uploads',
@@ -129,7 +136,7 @@ test.each([
   const { questions } = await expectTitle('Open questions', application);
   expect(questions).toMatchObject([{ type: 'stand-in', need }]);
   expect(parseConfirm([need])).toMatchObject({ needs: [need] });
-  const { tried, tested } = await reportsOf(application, { '.kubelab/config.yaml': `needs: { ${need}: true }` });
+  const { tried, tested } = await reportsOf(application, confirming(need));
   expect({ try: tried.outcome, test: tested.outcome }).toEqual({ try: 'passed', test: 'passed' });
 });
 
@@ -148,7 +155,7 @@ test('an ingress controller, a StorageClass and a local image are needs, and no 
 });
 
 describe('with a confirmed Secret', () => {
-  const config = { '.kubelab/config.yaml': 'needs: { Secret/default/login: true }' };
+  const config = confirming('Secret/default/login:password');
   const password = (name: string, key = 'password'): string =>
     `{ name: ${name}, valueFrom: { secretKeyRef: { name: login, key: ${key} } } }`;
   const server = `env: [{ name: POSTGRES_USER, value: notes }, ${password('POSTGRES_PASSWORD')}]`;
@@ -162,7 +169,7 @@ describe('with a confirmed Secret', () => {
   test.each([
     ['notes', 'password', 'The wiring holds'],
     ['notes', 'pasword', 'Open questions'],
-    ['notes', 'password2', 'The wiring holds'],
+    ['notes', 'password2', 'Open questions'],
     ['app', 'password', 'Open questions'],
   ] as const)('a client with the user %s and the key %s gives "%s"', async (user, key, title) => {
     await expectTitle(
@@ -177,9 +184,40 @@ describe('with a confirmed Secret', () => {
     await expectTitle('Open questions', [...database, flowWorkload('api', { image: OWN_IMAGE, container })], config);
   });
 
-  test('keys that differ in a short word are no typo', async () => {
-    const container = `env: [${password('API_KEY', 'api-key')}, ${password('APP_KEY', 'app-key')}]`;
-    await expectTitle('The wiring holds', [flowWorkload('agent', { image: OWN_IMAGE, container })], config);
+  const agent = (key: string): readonly string[] => [
+    flowWorkload('agent', { image: OWN_IMAGE, container: `env: [${password('KEY', key)}]` }),
+  ];
+
+  test('a key that the confirmation lacks is a question, even if no other key is used', async () => {
+    const { questions } = await expectTitle('Open questions', agent('pasword'), config);
+    const advice = 'Did you mean password? If not, confirm that your Secret has it';
+    expect(questions).toMatchObject([{ name: 'missing-key', need: 'Secret/default/login:pasword', advice }]);
+  });
+
+  test.each([
+    ['{ token: example }', 'The wiring holds'],
+    ['{ user: shop, token: null }', 'The wiring holds'],
+    ['{ user: shop }', 'Open questions'],
+    ['[]', 'Open questions'],
+  ] as const)('the key token and the entry %s give "%s"', async (entry, title) => {
+    await expectTitle(title, agent('token'), { '.kubelab/config.yaml': `needs: { Secret/login: ${entry} }` });
+  });
+
+  test('an entry without keys covers all keys, and both reports say so', async () => {
+    const { tried, tested } = await reportsOf(agent('token'), {
+      '.kubelab/config.yaml': 'needs: { Secret/login: true }',
+    });
+    const caveat = 'The config names no keys of Secret login, so kubelab assumes that it has token';
+    expect(tried).toMatchObject({ outcome: 'passed', needs: [{ caveat }] });
+    expect(tested.assumptions).toContain(`${caveat}.`);
+  });
+
+  test('a typo of its name gets a suggestion', async () => {
+    const mistyped = agent('password').map((text) => text.replace('name: login', 'name: logn'));
+    const { questions } = await expectTitle('Open questions', mistyped, config);
+    expect(questions).toMatchObject([
+      { advice: expect.stringContaining('Did you mean login, which you have confirmed?') },
+    ]);
   });
 
   test.each([

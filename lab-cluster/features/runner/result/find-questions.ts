@@ -6,13 +6,14 @@ import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { absentServicesOf, noServiceClause } from '../../../manifests/application/links/address-link.ts';
-import { editDistance } from '../../../api/shared/names/nearest-name.ts';
+import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import { usesOfKeys } from '../../../manifests/project/needs/uses-of-keys.ts';
-import { nameKey, objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
+import { objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { isAccepted } from '../../../manifests/project/accepted.ts';
-import { doubtText, needText } from '../../../manifests/project/needs/need-text.ts';
+import { confirmationOf, unconfirmedKeys } from '../../../manifests/project/needs/confirmation.ts';
+import { doubtText, needText, needTitle } from '../../../manifests/project/needs/need-text.ts';
 import type { Need, Use } from '../../../manifests/project/needs/need-types.ts';
 import { CONFIG_FILE } from '../../../manifests/project/project-root.ts';
 import type { FilePlace, LeftOut } from '../../../manifests/project/project-types.ts';
@@ -34,9 +35,6 @@ const MISSING: ReadonlyMap<string, string> = new Map([
   ['ServiceAccount', 'missing-service-account'],
 ]);
 
-const MAX_COMPARED_KEYS = 100;
-const MIN_MISTYPED_LENGTH = 5;
-
 /** Whether the warning is about an absent object that the user's own cluster may have. */
 export function isAskedFor(warning: string | undefined): boolean {
   return [...MISSING.values()].some((name) => name === warning);
@@ -51,7 +49,7 @@ export function fileQuestions(
   return [
     ...madeUpQuestions(files.release).filter(({ parts = [] }) => !parts.every(isAsked)),
     ...files.needs.flatMap((need) => standInQuestion(need, files) ?? []),
-    ...files.needs.flatMap((need) => similarKeys(need, files)),
+    ...files.needs.flatMap((need) => keyQuestion(need, files) ?? []),
     ...hostsInSecrets(files),
     ...copiedServices(files),
     ...composeQuestions(files),
@@ -59,73 +57,68 @@ export function fileQuestions(
 }
 
 function standInQuestion(need: Need, files: QuestionedFiles): FileQuestion | undefined {
-  const { release, ignored } = files;
-  const name = MISSING.get(need.kind);
+  const { kind, meant } = need;
+  const name = MISSING.get(kind);
   if (name === undefined || need.confirmed !== undefined || need.madeFrom !== undefined) return undefined;
   // The user must give the real name first.
-  if (madeUpValues(release).some(({ standIn }) => standIn && need.name.includes(standIn))) return undefined;
-  const isOpen = ({ object, path }: Use): boolean =>
-    !isAccepted({ name, object: objectNameOf(object), field: path }, { release, ignored });
-  const uses = need.neededBy.filter(isOpen);
+  if (madeUpValues(files.release).some(({ standIn }) => standIn && need.name.includes(standIn))) return undefined;
+  const answers = `add the ${kind} to the files, or confirm that your cluster has it`;
+  const words = {
+    name,
+    parts: need.keys,
+    because: doubtText(need) ?? `it needs ${needText(need)}, which the files don't create`,
+    advice: safe(
+      meant === undefined
+        ? `Correct the name, ${answers}`
+        : `Did you mean ${meant}, which you have confirmed? If not, ${answers}`,
+    ).text,
+  };
+  return questionAbout(need, need.neededBy, words, files);
+}
+
+/** A stand-in has every key that the files use, so it would hide one that is new or mistyped. */
+function keyQuestion(need: Need, files: QuestionedFiles): FileQuestion | undefined {
+  const known = need.confirmed?.keys;
+  const keys = unconfirmedKeys(need);
+  if (known === undefined || keys.length === 0 || need.madeFrom !== undefined) return undefined;
+  const meant = keys.flatMap((key) => nearestName(key, known) ?? []);
+  const [noun, pronoun] = keys.length === 1 ? ['key', 'it'] : ['keys', 'them'];
+  const confirm = `confirm that your ${need.kind} has ${pronoun}`;
+  const words = {
+    name: 'missing-key',
+    parts: keys,
+    because: `it needs the ${noun} ${listed(keys)} of ${needTitle(need)}, which you haven't confirmed`,
+    advice: safe(
+      meant.length === 0 ? `Correct the ${noun}, or ${confirm}` : `Did you mean ${listed(meant)}? If not, ${confirm}`,
+    ).text,
+  };
+  const uses = usesOfKeys(need, keys);
+  return questionAbout(need, uses.length > 0 ? uses : need.neededBy, words, files);
+}
+
+/** A question that `kubelab confirm` answers. Undefined if the user has switched it off for all these uses. */
+function questionAbout(
+  need: Need,
+  all: readonly Use[],
+  words: Pick<FileQuestion, 'name' | 'parts' | 'because' | 'advice'>,
+  { release, ignored }: QuestionedFiles,
+): FileQuestion | undefined {
+  const { name } = words;
+  const uses = all.filter(
+    ({ object, path }) => !isAccepted({ name, object: objectNameOf(object), field: path }, { release, ignored }),
+  );
   const [first] = uses;
   if (first === undefined) return undefined;
-  const key = [need.kind, need.namespace ?? release.namespace, need.name].join('/');
   return {
     type: 'stand-in',
-    id: `${name} ${key}`,
-    parts: need.keys,
-    name,
+    id: `${name} ${[need.kind, need.namespace ?? release.namespace, need.name].join('/')}`,
+    ...words,
     what: `${titleOf(first.object)} may fail`,
-    because: doubtText(need) ?? `it needs ${needText(need)}, which the files don't create`,
-    advice: safe(`Correct the name, add the ${need.kind} to the files, or confirm that your cluster has it`).text,
-    need: key,
+    need: confirmationOf(need, release.namespace),
     field: first.path,
     places: uses.flatMap(({ object, path }) => release.placeOf(objectNameOf(object), path) ?? []),
     objects: [...new Set(uses.map(({ object }) => object))].map(objectNameOf),
   };
-}
-
-/** A stand-in has every key that the files use, so it would hide a slip such as `pasword` beside `password`. */
-function similarKeys(need: Need, { release, ignored }: QuestionedFiles): readonly FileQuestion[] {
-  const { keys = [], confirmed } = need;
-  const name = 'missing-key';
-  const isKnown = (key: string): boolean => confirmed?.keys.includes(key) === true;
-  const pairs =
-    keys.length > MAX_COMPARED_KEYS
-      ? []
-      : keys.flatMap((key, at) => keys.slice(at + 1).map((other) => [key, other] as const));
-  return pairs.flatMap((pair): readonly FileQuestion[] => {
-    if (!differByOneSlip(...pair) || pair.every(isKnown)) return [];
-    const uses = pair.flatMap((key) => usesOfKeys(need, [key]).slice(0, 1));
-    const [first] = uses;
-    if (first === undefined) return [];
-    if (
-      uses.some(({ object, path }) =>
-        isAccepted({ name, object: objectNameOf(object), field: path }, { release, ignored }),
-      )
-    )
-      return [];
-    const question: FileQuestion = {
-      type: 'disagreement',
-      id: `${name} ${nameKey(need)} ${pair.toSorted().join()}`,
-      name,
-      what: `${[...new Set(uses.map(({ object }) => titleOf(object)))].join(' or ')} may fail`,
-      because: `the files read both ${listed(pair)} from ${titleOf(need)}, and one of them looks like a typo`,
-      advice: safe(`Correct the key. If both exist, give each a dummy value under \`needs\` in ${CONFIG_FILE}`).text,
-      field: first.path,
-      places: uses.flatMap(({ object, path }) => release.placeOf(objectNameOf(object), path) ?? []),
-      objects: [...new Set(uses.map(({ object }) => object))].map(objectNameOf),
-    };
-    return [question];
-  });
-}
-
-/** Numbered keys, and short words such as those of `api-key` and `app-key`, differ on purpose. */
-function differByOneSlip(key: string, other: string): boolean {
-  if (editDistance(key, other, 1) > 1) return false;
-  const [words = [], otherWords = []] = [key, other].map((text) => text.split(/[-_.\d]+/));
-  const at = words.findIndex((word, index) => word !== otherWords[index]);
-  return at >= 0 && [words, otherWords].every((each) => (each[at]?.length ?? 0) >= MIN_MISTYPED_LENGTH);
 }
 
 interface MadeUp extends Omit<LeftOut, 'place'> {

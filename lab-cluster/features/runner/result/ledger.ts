@@ -36,7 +36,7 @@ export type LedgerEntry = Question | Caveat;
 export interface Question extends Finding {
   readonly type: (typeof QUESTION_TYPES)[number];
   /**
-   * If "My cluster has it" answers the question: the key to set under `needs` in the config, such as `Secret/shop/db`.
+   * If "My cluster has it" answers the question: what `kubelab confirm` takes, such as `Secret/shop/db:password`.
    */
   readonly need?: string | undefined;
 }

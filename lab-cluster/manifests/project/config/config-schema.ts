@@ -5,7 +5,7 @@ import { TOOL_CHOICES } from '../delivery/delivery-types.ts';
 /** The part of JSON Schema that the config needs. */
 export interface ConfigSchema {
   readonly description?: string;
-  readonly type: readonly ('string' | 'number' | 'boolean' | 'array' | 'object')[];
+  readonly type: readonly ('string' | 'number' | 'boolean' | 'array' | 'object' | 'null')[];
   readonly pattern?: string;
   readonly patternErrorMessage?: string;
   /** A path from the top of the repository, or a version of Kubernetes. */
@@ -87,14 +87,18 @@ export const CONFIG_SCHEMA: ConfigSchema = fields({
       required: ['dockerfile'],
     },
   }),
-  needs: about('What the real cluster has: true, false, or the data of a Secret or ConfigMap.', {
+  needs: about('What the real cluster has: true, false, or the keys or the data of a Secret or ConfigMap.', {
     type: ['object'],
     propertyNames: {
       ...TEXT,
       pattern: '^[A-Z][A-Za-z]+(/[^/]+){1,2}$',
       patternErrorMessage: 'must be Kind/name or Kind/namespace/name',
     },
-    additionalProperties: { ...PAIRS, type: ['object', 'boolean'] },
+    additionalProperties: {
+      type: ['array', 'object', 'boolean'],
+      items: TEXT,
+      additionalProperties: { type: ['string', 'null'] },
+    },
   }),
   // A repository may come from a stranger, so no flag here writes a file or connects to anything.
   flags: about(

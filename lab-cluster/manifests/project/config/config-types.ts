@@ -18,10 +18,13 @@ export interface ProjectConfig extends ReleaseChoice {
       | { readonly dockerfile: string; readonly context?: string; readonly target?: string; readonly args?: Pairs }
     >
   >;
-  readonly needs?: Readonly<Record<string, boolean | Pairs>>;
+  readonly needs?: Readonly<Record<string, NeedSetting>>;
   /** By command. */
   readonly flags?: Readonly<Record<string, Readonly<Record<string, string | number | boolean | readonly string[]>>>>;
 }
+
+/** A list has the keys of a Secret or ConfigMap. A map also has their values, or null for one that stays made up. */
+export type NeedSetting = boolean | string[] | Readonly<Record<string, string | null>>;
 
 export interface ApplicationSetting {
   readonly path: string;

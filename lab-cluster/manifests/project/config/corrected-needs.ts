@@ -1,7 +1,9 @@
 // Applies the config's `needs` to those that were found.
 import { valueAt } from '../../../clients/kubectl/values.ts';
+import type { ObjectName } from '../../application/model-types.ts';
+import { nearMisses } from '../../application/near-miss.ts';
 import type { Need } from '../needs/need-types.ts';
-import type { ProjectConfig } from './config-types.ts';
+import type { NeedSetting, ProjectConfig } from './config-types.ts';
 
 /** An object of these kinds is complete with its name, so the config can add one. */
 const ADDABLE = ['Namespace', 'Secret', 'ConfigMap', 'ServiceAccount'];
@@ -13,8 +15,7 @@ export function correctedNeeds(
 ): readonly Need[] {
   let needs = found;
   for (const [key, value] of Object.entries(corrections ?? {})) {
-    const [kind = '', ...rest] = key.split('/');
-    const [name = '', given] = rest.reverse();
+    const { kind, name, namespace: given } = nameIn(key);
     const isMeant = (need: Need): boolean =>
       need.kind === kind && need.name === name && (given ?? need.namespace) === need.namespace;
     if (!needs.some(isMeant) && ADDABLE.includes(kind)) {
@@ -31,12 +32,35 @@ export function correctedNeeds(
     if (value === false) needs = needs.filter((need) => !isMeant(need));
     else needs = needs.map((need) => (isMeant(need) ? confirmed(need, value) : need));
   }
-  return needs;
+  const present = Object.entries(corrections ?? {}).flatMap(([key, value]) => (value === false ? [] : nameIn(key)));
+  return needs.map((need) => withMeantName(need, present));
 }
 
-function confirmed(need: Need, value: true | Readonly<Record<string, string>>): Need {
-  if (value === true) return { ...need, doubt: undefined, confirmed: { keys: [] } };
-  return { ...withData(need, value), doubt: undefined, confirmed: { keys: Object.keys(value) } };
+function nameIn(key: string): ObjectName {
+  const [kind = '', ...rest] = key.split('/');
+  const [name = '', namespace] = rest.reverse();
+  return { kind, namespace, name };
+}
+
+function withMeantName(need: Need, present: readonly ObjectName[]): Need {
+  if (need.confirmed !== undefined) return need;
+  const alike = present.filter(
+    ({ kind, namespace = need.namespace }) => kind === need.kind && namespace === need.namespace,
+  );
+  const [near] = nearMisses(
+    need.name,
+    alike.map(({ name }) => name),
+  );
+  return near === undefined ? need : { ...need, meant: near.name };
+}
+
+function confirmed(need: Need, entry: Exclude<NeedSetting, false>): Need {
+  const settled = { ...need, doubt: undefined };
+  if (entry === true) return { ...settled, confirmed: { keys: undefined } };
+  if (Array.isArray(entry)) return { ...settled, confirmed: { keys: entry } };
+  const data = Object.entries(entry).filter((pair): pair is [string, string] => pair[1] !== null);
+  const supplied = data.length === 0 ? settled : withData(settled, Object.fromEntries(data));
+  return { ...supplied, confirmed: { keys: Object.keys(entry) } };
 }
 
 function withData(need: Need, data: Readonly<Record<string, string>>): Need {

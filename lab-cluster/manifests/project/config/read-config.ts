@@ -35,6 +35,7 @@ const TYPE_NAMES = {
   boolean: 'true or false',
   array: 'a list',
   object: 'a map',
+  null: 'empty',
 } as const;
 
 export function readConfig(root: string, all: SourceFiles): ReadConfig {
@@ -109,7 +110,8 @@ function checkedMap(value: JsonMap, schema: ConfigSchema, path: FieldPath, check
   const entries = Object.entries(value).flatMap(([key, inner]) => {
     const own = names.includes(key) ? properties[key] : additionalProperties;
     if (propertyNames !== undefined) checked(key, propertyNames, [...path, key], checking);
-    if (own) return inner === null ? [] : [[key, checked(inner, own, [...path, key], checking)] as const];
+    if (own && inner === null && !own.type.includes('null')) return [];
+    if (own) return [[key, checked(inner, own, [...path, key], checking)] as const];
     const meant = nearestName(key, names);
     return (
       checking.reject(

@@ -32,6 +32,13 @@ export function assumptionText(need: Need): string {
   return `kubelab assumes that the cluster has ${needTitle(need)}, and simulates one${behaviour === undefined ? '' : ` ${behaviour}`}`;
 }
 
+/** A sentence without an end, if the config confirms an object with keys, but names none of them. */
+export function uncheckedKeysText(need: Need): string | undefined {
+  const { confirmed, keys = [] } = need;
+  if (confirmed === undefined || confirmed.keys !== undefined || keys.length === 0) return undefined;
+  return `The config names no keys of ${needTitle(need)}, so kubelab assumes that it has ${listed(keys)}`;
+}
+
 /** Why the name is probably wrong, as a clause. */
 export function doubtText({ name, doubt }: Need): string | undefined {
   return doubt && `the files have no Service ${name}, only ${listed(doubt.services)}`;
