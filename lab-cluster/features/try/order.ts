@@ -8,6 +8,7 @@ import { objectNameOf } from '../../manifests/application/object-names.ts';
 import { isChart } from '../../manifests/project/installer.ts';
 import { isClusterWide } from '../../manifests/project/needs/definition-needs.ts';
 import { isNamed, type ReleasePart } from '../../manifests/project/release.ts';
+import { hooksOf } from '../runner/hooks.ts';
 import { lateNamespacesIn } from '../runner/order.ts';
 import { duplicateCauses } from './duplicates.ts';
 import { defineWording, type Found } from './finding.ts';
@@ -46,11 +47,6 @@ export function stageOf(manifest: unknown): Stage {
   return /post-install|PostSync/.test(hooks ?? '') ? 'after-start' : 'workloads';
 }
 
-export function hooksOf(manifest: unknown): string | undefined {
-  const annotations = valueAt(manifest, ['metadata', 'annotations']);
-  return stringAt(annotations, 'argocd.argoproj.io/hook') ?? stringAt(annotations, 'helm.sh/hook');
-}
-
 export function orderCauses(written: Written): readonly Found[] {
   const { parts } = written.release;
   const objectsOf = ({ manifests }: ReleasePart): readonly KubeObject[] => manifests.filter(isNamed);
@@ -58,14 +54,9 @@ export function orderCauses(written: Written): readonly Found[] {
   // Flux and Argo CD sort the objects themselves.
   const plain = parts.filter((part) => 'text' in part.source && !isDelivered(written, part)).flatMap(objectsOf);
   const ofOwners = ownerCauses(written);
-  const shared = ofOwners.flatMap(({ name, objects }) => (name === 'duplicate-object' ? objects : []));
-  const duplicates = duplicateCauses(
-    written,
-    (object) => hooksOf(object) !== undefined || shared.some((each) => written.release.isManifestOf(object, each)),
-  );
   return [
     ...ofOwners,
-    ...duplicates,
+    ...duplicateCauses(written, ofOwners),
     ...lateDefinitions(written, plain),
     ...charts.flatMap((chart) => earlyHooks(written, objectsOf(chart))),
   ];

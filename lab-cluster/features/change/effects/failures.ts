@@ -7,7 +7,7 @@ import { textsAt } from '../../../manifests/project/needs/survey.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import type { Ruled } from '../../../explain/judge/settled/ruling.ts';
 import { adviceForFiles } from '../../../explain/judge/why-types.ts';
-import { hooksOf } from '../../try/order.ts';
+import { hooksOf } from '../../runner/hooks.ts';
 import { failsByOldRisk, isFailing } from '../watch/comparison.ts';
 import { editedFields } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import { isNamed } from '../../../manifests/project/release.ts';
 import { objectNameOf } from '../../../manifests/application/object-names.ts';
-import { hooksOf } from '../../try/order.ts';
+import { hooksOf } from '../../runner/hooks.ts';
 import { hasActingOperator } from '../watch/custom-kinds.ts';
 import { editedFields, isAltered, type ObjectChange } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';

@@ -19,7 +19,7 @@ import {
   type Finding as RunFinding,
 } from '../../runner/result/ledger.ts';
 import type { EnvironmentReport } from '../change-types.ts';
-import { hooksOf } from '../../try/order.ts';
+import { hooksOf } from '../../runner/hooks.ts';
 import { editedFields, isAltered } from './object-changes.ts';
 import type { Observed } from './observed.ts';
 import { idOf, isWell, namesakeIn, type Snapshot, type Version } from './snapshot.ts';

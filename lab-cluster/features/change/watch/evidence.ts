@@ -5,7 +5,7 @@ import { kindsWithPods } from '../../../manifests/application/workload.ts';
 import { caveatsOf } from '../../runner/result/caveats.ts';
 import { isQuestion, type LedgerEntry } from '../../runner/result/ledger.ts';
 import { distinctObjects } from '../../try/findings.ts';
-import { hooksOf } from '../../try/order.ts';
+import { hooksOf } from '../../runner/hooks.ts';
 import type { EnvironmentReport, Verdict } from '../change-types.ts';
 import { delivers } from './custom-kinds.ts';
 import type { ObjectChange } from './object-changes.ts';

@@ -13,7 +13,7 @@ import type { Run } from '../../runner/run.ts';
 import { storeKeyOf } from '../../runner/waiting.ts';
 import { findingsOfRun, type TrialFindings } from '../../try/findings.ts';
 import type { Written } from '../../try/trial.ts';
-import { hooksOf } from '../../try/order.ts';
+import { hooksOf } from '../../runner/hooks.ts';
 import { withSubstitutes } from '../../runner/substitutes.ts';
 import { mayMakeObjects } from './custom-kinds.ts';
 

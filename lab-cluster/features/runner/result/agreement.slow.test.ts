@@ -243,6 +243,24 @@ test('a Service that was copied without changing its name is a question with bot
   ]);
 });
 
+describe('a Service with another selector and the same name', () => {
+  const chart = (name: string, ...more: readonly string[]): Files => ({
+    [`${name}/Chart.yaml`]: `apiVersion: v2\nname: ${name}\nversion: 1.0.0`,
+    [`${name}/templates/all.yaml`]: [flowWorkload(name), flowService('web', name), ...more].join('\n---\n'),
+  });
+
+  test('in a second chart is one question, and passes no test', async () => {
+    const { tried, tested } = await reportsOf([], { ...chart('one'), ...chart('two') });
+    expect(tried.questions).toMatchObject([{ name: 'duplicate-object', type: 'predicted-failure' }]);
+    expect(tested.outcome).not.toBe('passed');
+  });
+
+  test('is no question if it is a hook', async () => {
+    const hook = flowService('web, annotations: { helm.sh/hook: pre-delete }', 'farewell');
+    expect((await reportsOf([], chart('one', hook))).tried.questions).toEqual([]);
+  });
+});
+
 test('a port that the user has accepted raises no second question', async () => {
   const service = flowService('web', 'web', 'ports: [{ port: 80, targetPort: 8000 }]');
   const application = [flowWorkload('web', { image: OWN_IMAGE, container: PORT }), service, flowIngress('shop', 'web')];

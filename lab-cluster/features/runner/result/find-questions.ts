@@ -23,7 +23,7 @@ import { variableOf } from '../../../manifests/project/values/made-up.ts';
 import { fileText } from '../../../manifests/sources/places.ts';
 import { lineAt } from '../../../manifests/validation/picture/excerpt.ts';
 import { composeQuestions } from './compose-questions.ts';
-import { copiedServices } from './copied-services.ts';
+import { copiedServices } from './duplicates.ts';
 import { type FileQuestion, idOf, type QuestionedFiles } from './file-question.ts';
 
 /** The kinds that only the user's own cluster can have, with the name of the warning about a missing one. */

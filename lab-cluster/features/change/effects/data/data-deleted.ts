@@ -7,7 +7,7 @@ import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { type Advice, continued, NO_ADVICE, safe } from '../../../../base/text/repair-harm.ts';
 import { nameKey, objectNameOf, titleOf } from '../../../../manifests/application/object-names.ts';
 import type { Step } from '../../../../manifests/project/delivery/step-types.ts';
-import { hooksOf } from '../../../try/order.ts';
+import { hooksOf } from '../../../runner/hooks.ts';
 import { isPrunedInRace } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { idOf, isPresent, namesakeIn, type Snapshot, survivesIn } from '../../watch/snapshot.ts';

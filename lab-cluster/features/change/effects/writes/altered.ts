@@ -9,7 +9,7 @@ import { fieldsBelow } from '../../../forecast/changed-fields.ts';
 import { effectsOf } from '../../../forecast/effects.ts';
 import type { Effect, KeepReason } from '../../../forecast/forecast-types.ts';
 import { Neighbours } from '../../../forecast/neighbours.ts';
-import { hooksOf } from '../../../try/order.ts';
+import { hooksOf } from '../../../runner/hooks.ts';
 import { isRepairedInFiles } from '../../watch/comparison.ts';
 import { editedFields, isEdited, isPrunedInRace, type ObjectChange } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';

@@ -3,7 +3,7 @@ import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts'
 import { listed } from '../../../../base/text/phrases.ts';
 import { objectOfValidManifest } from '../../../../manifests/application/manifest-object.ts';
 import { itemsAt } from '../../../../manifests/project/release.ts';
-import { hooksOf } from '../../../try/order.ts';
+import { hooksOf } from '../../../runner/hooks.ts';
 import { hasPinned, immutableFields, pinnedFields } from '../../watch/fixed-fields.ts';
 import { isEdited, type ObjectChange } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
