@@ -3,7 +3,6 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
-import { textsAt } from '../../../manifests/project/needs/survey.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import type { Ruled } from '../../../explain/judge/settled/ruling.ts';
 import { adviceForFiles } from '../../../explain/judge/why-types.ts';
@@ -69,7 +68,6 @@ export function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind
     text: why.outcome === undefined ? text : `${text} ${why.outcome}`,
     advice: deleted ? safe(`Keep ${titleOf(deleted)}, or stop using it`) : adviceOn(ruled, at, observed),
     at: isWritten ? at : undefined,
-    ...gainedSelector(ruled, observed),
   };
 }
 
@@ -80,19 +78,6 @@ function adviceOn({ why }: Ruled, at: Finding['at'], { changes }: Observed): Adv
   const edited = change === undefined ? [] : fieldsBelow(editedFields(change), ...(at?.path ?? []));
   if (repair.harm === 'none' || edited.length === 0) return reworded(repair, adviceForFiles(why));
   return safe(`Leave ${fieldsText(change?.next, edited)} as before`);
-}
-
-function gainedSelector(
-  { object, ruling }: Ruled,
-  { changes }: Observed,
-): Pick<Finding, 'text' | 'advice'> | undefined {
-  const old = changes.get(idOf(object))?.before;
-  if (old?.kind !== 'Service' || ruling.mistake?.path[1] !== 'selector') return undefined;
-  if (textsAt(old, 'spec.selector.#').length > 0 || textsAt(old, 'spec.externalName').length > 0) return undefined;
-  return {
-    text: `${titleOf(object)} gains a selector that matches no pod. Kubernetes now manages its Endpoints, and removes the manual addresses.`,
-    advice: safe("Remove the selector. Kustomize's commonLabels adds one to each Service"),
-  };
 }
 
 /** The files have what the hook needs, but the tool would create it only after the hook. */

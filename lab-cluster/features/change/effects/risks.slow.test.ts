@@ -169,7 +169,7 @@ test('blames the new selector of a Service with manual Endpoints', async () => {
     manifest('v1 Service', 'mail', 'spec: {ports: [{port: 25}]}') +
     manifest('v1 Endpoints', 'mail', 'subsets: [{addresses: [{ip: 192.0.2.1}], ports: [{port: 25}]}]');
   const { effects } = await triedChange(...edit(helm, text, 'spec: {', 'spec: {selector: {app: mail}, '));
-  expect(effects[0]?.text).toContain('Service mail gains a selector');
+  expect(effects[0]).toMatchObject({ reason: 'selector-matches-nothing', fields: ['spec.selector'], isQuestion: true });
 });
 
 test('blames the order when a hook needs a new object of its release', async () => {
