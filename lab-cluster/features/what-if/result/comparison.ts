@@ -162,13 +162,20 @@ function evidenceOf({
 }
 
 /** What is only assumed has not been tested. */
-function testedText({ edit }: RunPair, { figures }: RunReading, testedUs: number, isAssumed: boolean): string {
-  const time =
-    testedUs < 120e6 ? counted(Math.round(testedUs / 1e6), 'second') : counted(Math.floor(testedUs / 60e6), 'minute');
-  const start = `${isAssumed ? 'simulated' : 'tested'} for ${time}`;
+function testedText({ edit }: RunPair, { figures, lanes }: RunReading, testedUs: number, isAssumed: boolean): string {
+  const time = timeText(testedUs);
+  // The timeline leaves out a watch that has found nothing.
+  const shown = timeText(lanes.toUs - lanes.fromUs);
+  const isCut = lanes.toUs - lanes.fromUs < testedUs && shown !== time;
+  const start = `${isAssumed ? 'simulated' : 'tested'} for ${time}${isCut ? ` (${shown} shown)` : ''}`;
   const hasTraffic = figures.failed !== undefined;
   if (edit !== undefined) return hasTraffic ? `${start}, with the same requests` : `${start}, without steady requests`;
   return `${start}, with the same commands${hasTraffic ? ' and traffic' : ''}`;
+}
+
+function timeText(durationUs: number): string {
+  if (durationUs < 120e6) return counted(Math.round(durationUs / 1e6), 'second');
+  return counted(Math.floor(durationUs / 60e6), 'minute');
 }
 
 function summaryOf({ figures: { health, duration, stop, outdated }, problems }: RunReading, work: string): string {
