@@ -123,7 +123,7 @@ test('Flux does not see a listed file that has left Git, although the disk has i
     'app/kustomization.yaml': 'resources: [a.yaml, b.yaml]',
   });
   repository.commit({ 'app/b.yaml': undefined, '.gitignore': 'b.yaml' }).write({ 'app/b.yaml': map('b') });
-  expect(await kubelab('try --from HEAD~1')).toMatch(/^1 [^]*b\.yaml[^]*Broken: 1 failing now\./);
+  expect(await kubelab('try --from HEAD~1')).toMatch(/^1 [^]*b\.yaml[^]*Broken: 1 failure\./);
 });
 
 test('says that config.yml is not read, and loads a config that names a retired rule', async () => {

@@ -36,7 +36,7 @@ import type { RequestResult } from './try-types.ts';
 const diagnoses = defineWording({
   badAnswer: ({ why }: { why: Why }) => ({ text: why.text, advice: why.next }),
   requestFailed: ({ url, reply, failure }: { url: string; reply: Reply; failure: Failure }) => ({
-    text: `The request to ${url} fails (${answerText(reply)}): ${failure.because}.`,
+    text: `${failure.certainty === 'proven' ? 'The' : 'In the simulation, the'} request to ${url} fails (${answerText(reply)}): ${failure.because}.`,
     advice: failure.certainty === 'proven' ? adviceOf(failure) : '',
   }),
   otherRule: ({

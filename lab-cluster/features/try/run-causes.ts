@@ -41,6 +41,7 @@ const diagnoses = defineWording({
   observed: ({ why, object }: { why: Why; object: KubeObject }) => ({
     text: why.short?.text ?? `${object.kind} ${object.metadata.name} had not finished when the simulation ended.`,
   }),
+  doubted: ({ why }: { why: Why }) => ({ text: `In the simulation, ${why.short?.text ?? why.text}` }),
   repairable: ({ why }: { why: Why }) => ({ advice: adviceForFiles(why) }),
   predicted: ({ object, isSure, mistake }: { object: KubeObject; isSure: boolean; mistake: Mistake }) => {
     const effect = isSure || mistake.outcome === 'can-hang' ? mistake.state : 'may fail';
@@ -167,10 +168,12 @@ function causeOf(trial: Trial, answer: Ruled): Omit<Found, 'objects'> {
   if (why.cause?.name === 'name-too-long' && hasLongGuessedName(trial, object)) {
     return { ...limit, identity: why.cause.name, ...diagnoses.longGuessedName({ object }) };
   }
-  const { text } = diagnoses.observed({ why, object });
   const isIgnoredByUser = state !== 'unfinished' && isTolerated(trial, answer);
   const type = isIgnoredByUser ? 'warning' : TYPES[state];
   const question = isIgnoredByUser ? undefined : questionAbout(trial, answer);
+  // A question must not read like a failure that a real cluster would surely have too.
+  const isDoubted = state === 'uncertain' || state === 'incomplete';
+  const { text } = isDoubted ? diagnoses.doubted({ why }) : diagnoses.observed({ why, object });
   const identity = causeKeyOf(answer);
   const disagreement = disagreementIn(why.cause);
   if (disagreement !== undefined) {

@@ -2,6 +2,7 @@
 import { isIgnored } from '../../../base/causes/ignored.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { entryOf } from '../../../manifests/project/applications/heads.ts';
+import type { ProjectApplication } from '../../../manifests/project/project-types.ts';
 import { fileText } from '../../../manifests/sources/places.ts';
 import { lineAt } from '../../../manifests/validation/picture/excerpt.ts';
 import type { ChangeEffect, ChangeRequest, EnvironmentReport } from '../change-types.ts';
@@ -44,8 +45,11 @@ export function treatsValuesDifferently({ before, after, chartNotes }: Pair): bo
   );
 }
 
-function renderedCharts(...applications: Parameters<typeof chartsOf>): Charts | undefined {
-  const charts = chartsOf(...applications);
+function renderedCharts(
+  before: ProjectApplication | undefined,
+  after: ProjectApplication | undefined,
+): Charts | undefined {
+  const charts = chartsOf(before, after);
   return charts === undefined || hasFailures(charts.before) || hasFailures(charts.after) ? undefined : charts;
 }
 

@@ -270,6 +270,12 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
   ],
   ['a second replica needs the disk', storing({ spec: `${RECREATE}, replicas: «1|2»` }), '!fails-now broken api'],
   [
+    'a second database needs the disk and its data folder',
+    storing({ image: 'neo4j:5', spec: `${RECREATE}, replicas: «1|2»` }),
+    '!fails-now broken api',
+    '!fails-now data-folder-shared api',
+  ],
+  [
     'a rolling update gets another disk',
     claim('b') + storing({ spec: '', source: CLAIM.replace('data', '«data|b»') }),
     'may-fail starts-empty data',

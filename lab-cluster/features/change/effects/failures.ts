@@ -103,7 +103,10 @@ function laterTarget(
   };
 }
 
-function deletedTargetOf({ ruling: { mistake } }: Ruled, { before, after, changes }: Observed): KubeObject | undefined {
+export function deletedTargetOf(
+  { ruling: { mistake } }: Ruled,
+  { before, after, changes }: Observed,
+): KubeObject | undefined {
   const user = mistake && namesakeIn(after, mistake.object);
   const link = user && after.model.linksOf(user).find(({ path }) => path.join() === mistake.path.join());
   const gone = link && before.model.around.named(link.wants).find((each) => namesakeIn(after, each) === undefined);

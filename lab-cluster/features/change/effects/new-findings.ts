@@ -21,7 +21,7 @@ import type { Finding, Observed } from '../watch/observed.ts';
 import type { Restarted } from '../watch/restart.ts';
 import { idOf, type Snapshot } from '../watch/snapshot.ts';
 import { titlesOf } from '../watch/words.ts';
-import { failureOf } from './failures.ts';
+import { deletedTargetOf, failureOf } from './failures.ts';
 
 type Moment = 'now' | 'restart' | 'next run';
 
@@ -91,7 +91,9 @@ function findingOf(trouble: Trouble, moment: Moment, snapshot: Snapshot, observe
   const { type, objects } = trouble;
   const ruled = rulingBehind(trouble, snapshot);
   const words =
-    ruled !== undefined && isFailing(ruled) ? ofRuling(trouble, ruled, observed) : ofRun(trouble, ruled, observed);
+    ruled !== undefined && isFailing(ruled) && !isFurtherMistake(trouble, ruled, observed)
+      ? ofRuling(trouble, ruled, observed)
+      : ofRun(trouble, ruled, observed);
   const finding = { ...words, others: objects.slice(1), subjects: objects, timeUs: snapshot.timeUs };
   const isObstacle = type === 'unclear-failure' || type === 'pending';
   // A question with a name of its own can be accepted by that name.
@@ -111,10 +113,21 @@ function findingOf(trouble: Trouble, moment: Moment, snapshot: Snapshot, observe
 /**
  * A cluster that is already running needs other advice than a first installation, so this takes the judge's own words.
  */
-function ofRuling({ objects }: Trouble, ruled: Ruled, observed: Observed): Omit<Finding, 'kind'> {
+function ofRuling(trouble: Trouble, ruled: Ruled, observed: Observed): Omit<Finding, 'kind'> {
   const failure = failureOf(ruled, observed);
-  const alike = objects.slice(1).filter(({ kind }) => kind === ruled.object.kind);
-  return alike.length === 0 ? failure : { ...failure, text: `${failure.text} This also affects ${titlesOf(alike)}.` };
+  const alike = trouble.objects.slice(1).filter(({ kind }) => kind === ruled.object.kind);
+  const more = alike.length === 0 ? '' : ` This also affects ${titlesOf(alike)}.`;
+  const isSure = trouble.type === 'failure' || deletedTargetOf(ruled, observed) !== undefined;
+  return { ...failure, text: (isSure ? failure.text : trouble.text) + more, provenText: failure.text + more };
+}
+
+/**
+ * A certain warning that the judge's cause doesn't name. It outlasts a repair of that cause: with a disk that two nodes
+ * can mount, a second database would start, but still use the same data folder.
+ */
+function isFurtherMistake({ name }: Trouble, { object, ruling }: Ruled, { after, next }: Observed): boolean {
+  const isSure = mistakesIn(after, next, object).some((each) => each.name === name && each.outcome === 'fails');
+  return isSure && ruling.mistake === undefined;
 }
 
 function ofRun(trouble: Trouble, ruled: Ruled | undefined, observed: Observed): Omit<Finding, 'kind'> {

@@ -32,7 +32,7 @@ test.each([60, 80, 140])(
     for (const count of [1, 2, 300]) {
       const screen = screenOf(crowded(count), columns);
       expect(screen.split('\n').length).toBeLessThanOrEqual(40);
-      expect(screen).toMatch(/^Data deleted[^]*remote chart redis[^]*Helm 4[^]*repaired[^]*--all shows everything/);
+      expect(screen).toMatch(/^Data deleted[^]*remote chart redis[^]*Helm 4[^]*\d repairs?[^]*--all shows everything/);
     }
     const long = comparisonOf({ effects: [effectOf('rejected', 'web', { text: 'word\n'.repeat(3000) })] });
     expect(screenOf(long, columns).split('\n').length).toBeLessThan(20);
@@ -45,11 +45,11 @@ test('a question has its two lines, and the flag that answers it', () => {
   expect(screen).toMatch(
     /\? base\/web.yaml:7 and base\/service.yaml:3\n.*\n +If you know that this works: --ignore may-fail:web/,
   );
-  expect(screen).toContain('? Open questions: 1 may fail.');
+  expect(screen).toContain('? Open questions: 1 possible failure.');
 });
 
 test('a part that is not judged keeps a change from passing', () => {
-  expect(screenOf(crowded(1, ['created']), 140)).toContain('? Open questions: 1 created, 1 not judged.');
+  expect(screenOf(crowded(1, ['created']), 140)).toContain('? Open questions: 1 new object, 1 part not judged.');
 });
 
 test('--all shows every effect', () => {
@@ -60,7 +60,7 @@ test('objects of one name in two namespaces stay apart', () => {
   const effects = ['a', 'b'].map((namespace) =>
     effectOf('created', 'web', { object: { kind: 'Deployment', namespace, name: 'web' } }),
   );
-  expect(screenOf(comparisonOf({ effects }), 140)).toMatch(/in namespace a\n.*in namespace b\n[^]*2 created/);
+  expect(screenOf(comparisonOf({ effects }), 140)).toMatch(/in namespace a\n.*in namespace b\n[^]*2 new objects/);
 });
 
 test('in CI, only an effect that fails is an error, and an old line marks no line of today', () => {

@@ -43,7 +43,7 @@ export interface Summary {
   readonly verdict: string;
   /** A sentence that says what a pass doesn't prove, or ''. */
   readonly caveat: string;
-  /** Such as `2 created`. */
+  /** Such as `2 new objects`. */
   readonly counts: readonly string[];
 }
 
@@ -56,13 +56,22 @@ type Level = 'fails' | 'question' | 'accepted' | 'risky' | 'harmless';
 
 const SAME_SIDES = 'No object changes: both sides are your current commit. To judge that commit, use --from HEAD~1';
 const HARMLESS: ReadonlySet<EffectKind> = new Set(['deleted', 'pods-replaced', 'changed', 'created', 'repaired']);
-const COUNTS: Partial<Record<EffectKind, (count: number) => string>> = {
+const COUNTS: Readonly<Record<EffectKind, (count: number) => string>> = {
   'data-deleted': (count) => `${counted(count, 'deletion')} of data`,
-  'fails-now': (count) => `${count} failing now`,
-  'old-configuration': (count) => `${count} with old configuration`,
+  rejected: (count) => counted(count, 'rejection'),
+  'fails-now': (count) => counted(count, 'failure'),
+  'fails-at-restart': (count) => `${counted(count, 'failure')} at the next restart`,
+  unavailable: (count) => counted(count, 'interruption'),
+  'old-configuration': (count) => counted(count, 'stale configuration'),
+  'may-fail': (count) => counted(count, 'possible failure'),
   'new-need': (count) => counted(count, 'new need'),
-  'random-value': (count) => `${count} with random values`,
+  'random-value': (count) => counted(count, 'random value'),
+  'left-behind': (count) => `${counted(count, 'object')} left behind`,
+  deleted: (count) => counted(count, 'deletion'),
   'pods-replaced': (count) => counted(count, 'rollout'),
+  changed: (count) => counted(count, 'update'),
+  created: (count) => counted(count, 'new object'),
+  repaired: (count) => counted(count, 'repair'),
 };
 
 export function levelOf({ fails, isQuestion, isAccepted, kind }: Omit<ChangeEffect, 'advice'>): Level {
@@ -103,9 +112,7 @@ export function summaryOf(report: Comparison, most = 4): Summary {
     notJudged.map((item) => ({ item, key: item.text, environment: name })),
   );
   const notJudged = fold(open, environments.length, most);
-  const counts = groups.map(
-    ({ kind, effects: { length } }) => COUNTS[kind]?.(length) ?? `${length} ${effectTitles[kind].toLowerCase()}`,
-  );
+  const counts = groups.map(({ kind, effects: { length } }) => COUNTS[kind](length));
   return {
     groups,
     notJudged,
@@ -116,7 +123,7 @@ export function summaryOf(report: Comparison, most = 4): Summary {
     tools: toolTexts(report, most),
     shared: sharedTexts(report, most),
     ...headlineOf(report),
-    counts: notJudged.length === 0 ? counts : [...counts, `${notJudged.length} not judged`],
+    counts: notJudged.length === 0 ? counts : [...counts, `${counted(notJudged.length, 'part')} not judged`],
   };
 }
 

@@ -145,11 +145,11 @@ function causeOf(probe: Probe, old: Answer, now: Asked, observed: Observed): Omi
     probe.type === 'entrance' || (probe.service !== undefined && hasSuccessor(probe.service, observed));
   // The advice for a missing page is to check its URL, but that URL has worked until now.
   const advice = type === 'no-page' && { advice: NO_ADVICE };
-  return {
-    ...described(probe, failure, observed),
-    ...advice,
-    fails: isStillCalled && !mayBeMade && isProven,
-  };
+  const finding = { ...described(probe, failure, observed), ...advice };
+  if (isStillCalled && !mayBeMade && isProven) return { ...finding, fails: true };
+  const traffic = probe.type === 'entrance' ? 'Requests to' : 'Calls from';
+  const text = `${traffic} ${titleOf(object)} may fail. ${finding.text}`;
+  return { ...finding, text, provenText: finding.text, fails: false };
 }
 
 function unexplained(answer: Asked, { cluster }: Observed): string {

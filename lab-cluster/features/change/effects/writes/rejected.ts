@@ -156,13 +156,14 @@ function ofImmutable(object: KubeObject, step: Rejected, observed: Observed): Fi
       object,
       text: `${title} has no volume in the simulation, so it could not be resized.`,
     };
-  const text = `${title} is rejected: ${fieldsText(object, fields) || 'a field'} cannot change once the object exists.`;
+  const because = `${fieldsText(object, fields) || 'a field'} cannot change once the object exists`;
   const [finding, doubt] = [{ reason: 'immutable-field', object, fields } as const, doubtOn(object, step)];
-  if (doubt !== undefined) return { ...finding, kind: 'may-fail', text: `${text} ${doubt}` };
+  if (doubt !== undefined)
+    return { ...finding, kind: 'may-fail', text: `${title} may be rejected: ${because}. ${doubt}` };
   return {
     ...finding,
     kind: 'rejected',
-    text,
+    text: `${title} is rejected: ${because}.`,
     advice: recreationAdvice(object.kind),
     fails: true,
   };
