@@ -162,6 +162,16 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     'may-fail reference-lost api',
   ],
   [
+    'a Service that a file names with its namespace and port is deleted',
+    `${reading()}${settings('a.conf: "upstream x { server store.default:80; }"')}«${service(undefined, 'store')}|»`,
+    'may-fail reference-lost api',
+  ],
+  [
+    'a Service that a variable only mentions is deleted',
+    `${app({ main: 'env: [{name: UPSTREAM, value: store}]' })}«${service(undefined, 'store')}|»`,
+    'may-fail reference-lost api',
+  ],
+  [
     'a Service of a webhook is renamed',
     app() + service(undefined, '«api|backend»') + WEBHOOK,
     '!fails-now missing-service guard',

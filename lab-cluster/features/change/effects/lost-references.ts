@@ -51,6 +51,7 @@ function isNamedBy(object: KubeObject, target: KubeObject, { after: { model } }:
       JSON.stringify(valueAt(object, ['spec']) ?? {}).includes(`:"${name}"`)
     );
   if (workload === undefined) return false;
+  // A run needs only the Services in what is surely an address. This one existed, so a weaker sign is enough.
   if (target.kind === 'Service') {
     const fullName = new RegExp(`^[^#\\n]*(?<![\\w-])${name}\\.${namespace}(?:\\.svc\\b|:\\d)`, 'm');
     const settings = workload.containers.map((placed) => settingsOf(workload, placed, model.around));
