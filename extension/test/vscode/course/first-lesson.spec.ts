@@ -1,5 +1,5 @@
 // Takes the course as a learner does: the first lesson, a lesson with a file, and a drill.
-import { clusterPage, pastBar, readyPods, returnToLive } from '../../drive/cluster-page.ts';
+import { clusterPage, clusterView, pastBar, readyPods, returnToLive } from '../../drive/cluster-page.ts';
 import { homePage, startFirstLesson } from '../../drive/home.ts';
 import {
   clickLessonRow,
@@ -60,7 +60,7 @@ test('a learner passes the first lesson, and reads it again during another one',
     const frame = await lessonPage(page);
     await press(frame, /^Run/);
     await frame.locator('.step').last().click();
-    const cluster = await clusterPage(page);
+    const cluster = await clusterView(page);
     await pastBar(cluster).waitFor();
     await inspect(vscode, '3-trace');
     await returnToLive(cluster);
@@ -176,7 +176,7 @@ test('a drill has a clock and points, ends with a post-mortem, and announces its
   await press(frame, 'End and see why');
   await untilText(frame, 'What was wrong');
   await frame.locator('.step').last().click();
-  await pastBar(await clusterPage(page)).waitFor();
+  await pastBar(await clusterView(page)).waitFor();
   await inspect(vscode, '12-post-mortem');
   await press(frame, 'Try again');
   await frame.getByRole('timer').waitFor();
