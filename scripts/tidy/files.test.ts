@@ -111,7 +111,9 @@ describe('files', () => {
     for (const { file, text } of sources) {
       if (/@ts-(ignore|expect-error|nocheck)|(oxlint|eslint)-disable|biome-ignore/.test(text))
         soft.push(`${file}: a disabled check`);
-      if (/\b(test|it|describe)\.(skip|only|todo)\(/.test(codeOnly(text))) soft.push(`${file}: a skipped test`);
+      // Playwright's test.skip(condition, reason) is how a browser test says what it needs.
+      if (/\b(test|it|describe)\.(skip\((?=\s*(['`)]|true))|(only|todo)\()/.test(codeOnly(text)))
+        soft.push(`${file}: a skipped test`);
     }
     expect(soft.filter((found) => !found.startsWith('scripts/tidy/'))).toEqual([]);
   });
