@@ -6,7 +6,12 @@ import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { readSession, snapshotIn } from '../../cluster/time/session-format.ts';
 import { readLink } from '../../features/links/link-text.ts';
-import { longHistories, samplePath, type ShownMoment } from '../../testing/sessions/earlier-release.node.ts';
+import {
+  longHistories,
+  samplePath,
+  sampleText,
+  type ShownMoment,
+} from '../../testing/sessions/earlier-release.node.ts';
 import { lostFromSnapshot } from '../../testing/sessions/lost-from-snapshot.ts';
 import { type RecordedWork, USER_FILES } from '../../testing/sessions/recorded-work.ts';
 import { TypedLab } from '../../testing/sessions/typed-lab.ts';
@@ -109,6 +114,16 @@ describe.each(Object.entries(longHistories()))('the long history %s of 0.39.0', 
     ]);
     await annotate(`link ${type}`);
   });
+});
+
+test('a session of 0.39 with a Helm release and a gzip file keeps its running containers', async () => {
+  const lab = await TypedLab.start({ workers: 1 });
+  const opened = await lab.call('openSessionFile', { text: sampleText('compressed-data.kubelab.br', '0.39.0') });
+  expect(opened.outcome).not.toBe('stored');
+  expect(lab.type('kubectl exec deploy/shop -- cat /tmp/note')).toContain('remembered');
+  expect(lab.type("ssh node-1 'zcat /tmp/numbers.gz | tail -1'; helm status shop")).toMatch(
+    /^500\b.*STATUS: deployed/s,
+  );
 });
 
 test('a session of 0.9 that leads elsewhere gets its fault and its bookmark from the repetition', async () => {

@@ -11,6 +11,7 @@ import { isDefaultObject } from '../../saved/default-objects.ts';
 import type { SavedState } from '../../saved/saved-state.ts';
 import { EMPTY_DIR } from '../../saved/saved-volumes.ts';
 import type { Snapshot } from '../snapshots/snapshot.ts';
+import { isSameContent, isSameValue } from './same-bytes.ts';
 
 const COMPUTED_KEY = /^(?:\/registry\/(?:events|leases|masterleases)\/|compact_rev_key$)/;
 const COMPUTED_FIELDS: ReadonlySet<string> = new Set(['resourceVersion', 'managedFields']);
@@ -57,7 +58,7 @@ function hasSameObjects(stored: SavedData, reached: SavedData): boolean {
 /** `field` is the name under which the values stand. */
 function isSame(stored: unknown, reached: unknown, field: string): boolean {
   if (stored === reached) return true;
-  if (field === 'data') return JSON.stringify(stored) === JSON.stringify(reached);
+  if (field === 'data' || field === 'binaryData') return isSameData(stored, reached);
   // A link leaves out the uids that nothing refers to.
   if (field === 'uid' && stored === '') return true;
   if (typeof stored === 'string' && typeof reached === 'string')
@@ -70,6 +71,13 @@ function isSame(stored: unknown, reached: unknown, field: string): boolean {
   return Object.keys({ ...stored, ...reached }).every(
     (name) => isComputed(name) || isSame(stored[name], reached[name], name),
   );
+}
+
+/** The user's own values, in which even a timestamp counts. */
+function isSameData(stored: unknown, reached: unknown): boolean {
+  if (typeof stored === 'string' && typeof reached === 'string') return isSameValue(stored, reached);
+  if (!isPlainObject(stored) || !isPlainObject(reached)) return JSON.stringify(stored) === JSON.stringify(reached);
+  return Object.keys({ ...stored, ...reached }).every((name) => isSameData(stored[name], reached[name]));
 }
 
 /** The cluster may also have the files that an earlier release did not save. */
@@ -85,8 +93,10 @@ function hasSameFiles({ volumes, lostFiles = [] }: SavedState, reached: SavedSta
 function isAmong(wanted: SavedFiles, found: SavedFiles): boolean {
   const byPath = new Map(found.map((entry) => [entry[0], entry]));
   return wanted.every(([path, mode, uid, gid, , type, content]) => {
-    const [, ownMode, ownUid, ownGid, , ownType, ownContent] = byPath.get(path) ?? [];
-    return mode === ownMode && uid === ownUid && gid === ownGid && type === ownType && content === ownContent;
+    const [, ownMode, ownUid, ownGid, , ownType, ownContent = ''] = byPath.get(path) ?? [];
+    return (
+      mode === ownMode && uid === ownUid && gid === ownGid && type === ownType && isSameContent(content, ownContent)
+    );
   });
 }
 
