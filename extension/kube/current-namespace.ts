@@ -24,7 +24,9 @@ export class CurrentNamespace implements vscode.Disposable {
   constructor(lab: LabClient) {
     const memo = createMemo<string>(lab, 'namespace', ([saved, winner]) => this.#take(saved, winner === 'setting'));
     this.#savedApplied = createMemo<readonly [string, string]>(lab, 'fileNamespaces', (saved) => {
-      this.#applied = new Map([...saved, ...this.#applied]);
+      // A URI has several spellings, and only today's one finds the entry.
+      const entries = saved.map(([uri, namespace]) => [String(vscode.Uri.parse(uri)), namespace] as const);
+      this.#applied = new Map([...entries, ...this.#applied]);
       this.#changes.fire();
     });
     this.#subscriptions = vscode.Disposable.from(

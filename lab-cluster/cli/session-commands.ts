@@ -8,6 +8,7 @@ import { clockOf } from '../index.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { withServedCluster } from './served-cluster.ts';
 import type { SessionArguments } from './session-arguments.ts';
+import { EncodingError } from '../base/text/file-text.ts';
 import { packSession, readImportFile, readSessionFile } from '../host/node/disk/session-file.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
 import { savedSentences } from '../host/user-files.ts';
@@ -78,6 +79,7 @@ async function named<T>(verb: string, file: string, work: Promise<T>): Promise<T
   try {
     return await work;
   } catch (error) {
-    throw new Error(`cannot ${verb} ${file}: ${expectedMessage(error)}`);
+    const reason = error instanceof EncodingError ? error.reason : expectedMessage(error);
+    throw new Error(`cannot ${verb} ${file}: ${reason}`);
   }
 }

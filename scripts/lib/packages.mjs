@@ -19,7 +19,7 @@ import { cache, root } from './paths.mjs';
 /** The tools that check, test and package. They are most of the installation, and a build needs none of them. */
 const TOOLS = [
   /^(@biomejs\/|@types\/|knip$|oxc-|oxlint|typescript$)/,
-  /^(@vitest\/|@vscode\/test-|axe-core$|fake-indexeddb$|fast-check$|happy-dom$|playwright-|undici$|vite$|vitest$)/,
+  /^(@playwright\/|@vitest\/|@vscode\/test-|axe-core$|fake-indexeddb$|fast-check$|happy-dom$|playwright-|undici$|vite$|vitest$)/,
   /^@vscode\/vsce$/,
 ];
 const allPackages = Object.keys(manifest.devDependencies);

@@ -16,5 +16,5 @@ export function obstacleOfVersion(printed, range) {
   const found = /^\d+\.\d+/m.exec(printed)?.[0];
   const [needed] = /\d+\.\d+/.exec(range);
   if (found === undefined || found.localeCompare(needed, 'en', { numeric: true }) >= 0) return '';
-  return `Your VS Code has version ${found}, but the extension needs ${needed} or newer.`;
+  return `Your VS Code is version ${found}, but the extension needs ${needed} or newer.`;
 }

@@ -64,7 +64,7 @@ test.each(['codium', 'cursor', 'code-insiders'])('finds %s', (name) => {
 });
 
 test.each([
-  ['1.99.3\nabc\nx64', 'Your VS Code has version 1.99, but the extension needs 1.100 or newer.'],
+  ['1.99.3\nabc\nx64', 'Your VS Code is version 1.99, but the extension needs 1.100 or newer.'],
   ['1.100.0\nabc\nx64', ''],
   ['a warning\n1.151.0-insider', ''],
   ['no version', ''],

@@ -32,7 +32,9 @@ export class EncodingError extends Error {
   readonly reason: string;
 
   constructor(file: string, bytes: FileBytes) {
-    const reason = encodingProblem(sourceTextAsUtf8(bytes))?.message ?? 'it is not text';
+    const reason = isUtf16(bytes)
+      ? 'it is not valid UTF-16. Save the file as UTF-8'
+      : (encodingProblem(sourceTextAsUtf8(bytes))?.message ?? 'it is not text');
     super(`${file}: ${reason}`);
     this.reason = reason;
   }

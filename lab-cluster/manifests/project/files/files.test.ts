@@ -52,7 +52,8 @@ test.each([
   ['/a/*.yaml', true],
   ['a/**/b.yaml', true],
   ['*.yaml !b.yaml', false],
-  ['a !b.yaml', true],
+  ['a !b.yaml', false],
+  ['* !a/', false],
   ['b.yaml/', false],
   ['./a', true],
   ['*.{yml,yaml}', true],
@@ -98,7 +99,7 @@ test.each([
   expect(isMeantForCluster(text)).toBe(expected);
 });
 
-test('Flux can take back a file inside an ignored folder', () => {
+test('Flux can re-include a file inside an ignored folder', () => {
   const verdictOn = sourceIgnoreVerdict('/r', ['# Only production', '/*', '!/clusters/prod/', '']);
   const paths = ['/r/clusters/prod/a.yaml', '/r/clusters/dev/a.yaml', '/s/a.yaml'];
   expect(paths.map(verdictOn)).toEqual([false, true, undefined]);

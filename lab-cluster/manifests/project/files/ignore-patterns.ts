@@ -16,15 +16,16 @@ export function gitPatterns(lines: readonly string[], { ignorecase = false } = {
   return patterns.length === 0 ? undefined : ignore({ ignorecase, allowRelativePaths: true }).add(patterns);
 }
 
-/** For `exclude` in the config. Unlike Git, it understands a leading `./` and `{a,b}`. */
+/** For `exclude` in the config. Unlike Git, it understands a leading `./` and `{a,b}`, and the last match decides. */
 export function excludeTest(root: string, exclude: readonly string[]): (path: string) => boolean {
   const lines = exclude.flatMap((pattern) => expandBraces(pattern.trim().replace(/^(!?)\.\//, '$1/')));
-  return ignoreTest(root, lines);
+  const verdictOn = sourceIgnoreVerdict(root, lines);
+  return (path) => verdictOn(path) === true;
 }
 
 /**
  * For a .sourceignore in `folder`. Undefined for a path that no pattern matches. The last match decides, so unlike Git,
- * Flux can take back a file inside an ignored folder.
+ * Flux can re-include a file inside an ignored folder.
  */
 export function sourceIgnoreVerdict(folder: string, lines: readonly string[]): (path: string) => boolean | undefined {
   const rules = lines.map((line) => ({
@@ -62,7 +63,7 @@ function ignoreTest(folder: string, lines: readonly string[]): (path: string) =>
 }
 
 /**
- * A longer pattern can crash the matcher, and each `**` multiplies its time. The files of such a pattern are searched.
+ * A longer pattern can crash the matcher, and each `**` multiplies its time. Such a pattern is skipped.
  */
 function isAffordable(pattern: string): boolean {
   return pattern.length <= MAX_PATTERN_LENGTH && pattern.split('**').length - 1 <= MAX_GLOBSTARS;
