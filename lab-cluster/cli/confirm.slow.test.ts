@@ -45,6 +45,12 @@ test('the command that try prints answers its question for good', async () => {
   expect((await kubelab('try', path.join(folder, 'k8s'))).code).toBe(0);
 });
 
+test('a confirmation adds to an entry that names the object without its namespace', async () => {
+  const { folder } = repository('needs:\n  Secret/login: [token]\n');
+  await kubelab('confirm', 'Secret/default/login:password', '--in', folder);
+  expect((await kubelab('try', path.join(folder, 'k8s'))).code).toBe(0);
+});
+
 test('finds the config from a folder below it, and keeps its byte order mark and its line ends', async () => {
   const { folder, file } = repository('\uFEFFprefer: [prod] # Ours\r\n');
   await kubelab('confirm', 'Service/shop/pay', '--in', path.join(folder, 'k8s'));

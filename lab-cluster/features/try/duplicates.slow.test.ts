@@ -47,3 +47,13 @@ test('warns only of a copy that loses a field or stops helm', async () => {
     ),
   ]);
 });
+
+test('in plain files, the annotation of a hook does not excuse a copied Service', async () => {
+  const copy = manifest(
+    'Service',
+    'web, annotations: { helm.sh/hook: pre-install }',
+    'spec: { selector: { app: api }, ports: [{ port: 80 }] }',
+  );
+  const { outcome } = await triedFiles({ 'k8s/web.yaml': [workload('web'), workload('api'), service('web'), copy] });
+  expect(outcome).toBe('not-judged');
+});

@@ -9,6 +9,7 @@ import { nameKey, objectNameOf, titleOf } from '../../../manifests/application/o
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import { isAccepted } from '../../../manifests/project/accepted.ts';
 import { deliveryOf } from '../../../manifests/project/delivery/detect.ts';
+import { rulesOf } from '../../../manifests/project/delivery/tool-rules.ts';
 import { isChart } from '../../../manifests/project/installer.ts';
 import { isNamed, isNamespace, type ReleasePart } from '../../../manifests/project/release.ts';
 import { hooksOf } from '../hooks.ts';
@@ -42,7 +43,7 @@ export function duplicatesIn({ release, ignored }: Pick<QuestionedFiles, 'releas
   const copies = release.parts
     .flatMap((part) => part.manifests.filter(isNamed).map((manifest) => ({ part, manifest })))
     // Projects often bring their own copies of a definition, and a hook replaces its namesake on purpose.
-    .filter(({ manifest }) => manifest.kind !== 'CustomResourceDefinition' && hooksOf(manifest) === undefined);
+    .filter((copy) => copy.manifest.kind !== 'CustomResourceDefinition' && !runsAsHook(copy));
   const groups = grouped(copies, (copy) => [`${copy.manifest.apiVersion} ${nameKey(nameOf(copy))}`]);
   const all = [...groups.values()].flatMap((same) => {
     const last = same.at(-1) as Copy;
@@ -72,6 +73,11 @@ export function copiedServices(files: QuestionedFiles): readonly FileQuestion[] 
       objects: [object],
     };
   });
+}
+
+/** kubectl ignores the annotation, and applies such a manifest like any other. */
+function runsAsHook({ part, manifest }: Copy): boolean {
+  return hooksOf(manifest) !== undefined && rulesOf(deliveryOf(part.source)).runsHooks;
 }
 
 function harmOf(earlier: Copy, last: Copy): Duplicate['harm'] | undefined {
