@@ -82,7 +82,8 @@ function unreadSettingsOf(
     else files.push(shownPath(file, run, source));
   }
   const variables = gaps.flatMap((gap) => (gap.type === 'unread-variables' ? gap.names : []));
-  return { files: [...new Set(files)], directives: [...new Set(directives)], variables };
+  const shown = directives.map((name) => withoutSecretValues(name, run.pod, source));
+  return { files: [...new Set(files)], directives: [...new Set(shown)], variables };
 }
 
 function isFromConfigMap(file: string, { pod, container: { volumeMounts = [] } }: ContainerRun): boolean {

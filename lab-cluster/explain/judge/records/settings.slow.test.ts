@@ -24,6 +24,10 @@ const FILES = {
   colon: 'port: 6379',
   proxy: 'server { gzip on; location / { client_max_body_size 1m; } }',
   site: 'server { gzip on; }',
+  map: 'map $http_x_token $ok { default 0; auth_9fK2 1; } server { gzip on; }',
+  types: 'server { types { auth_9fK2 a; } }',
+  secretnginx: 'server { proxy_read_timeout 5s; }',
+  secretredis: 'bluequince 7',
 };
 
 function plain(image: string): string {
@@ -64,6 +68,10 @@ const CASES: readonly Case[] = [
   [mounting('bitnami/nginx', '/app', file('site'))],
   [mounting('nginx', '/etc/nginx/conf.d', file('site'))],
   [mounting('nginx', '/etc/nginx/conf.d', file('proxy')), 'ignores the directive client_max_body_size,'],
+  [mounting('nginx', '/etc/nginx/conf.d', file('map'))],
+  [mounting('nginx', '/etc/nginx/conf.d', file('types'))],
+  [mounting('nginx', '/etc/nginx/conf.d', file('secretnginx')), 'ignores the directive ***,'],
+  [mounting(REDIS, '/c', file('secretredis')), 'ignores the directive ***,'],
   [mounting(REDIS, '/c', file('usual'))],
   [mounting(REDIS, '/c', file('daemon')), 'ignores the directive daemonize,'],
   [mounting(REDIS, '/c', file('colon')), 'ignores the directive port,'],
@@ -102,6 +110,7 @@ beforeAll(() => {
     ),
     object('ConfigMap', 'variables', 'data: {MARIADB_ROOT_PASSWORD: x, MARIADB_ROOT_HOST: localhost}'),
     object('Secret', 'login', 'stringData: {a.conf: "greenpear 7"}'),
+    object('Secret', 'words', 'stringData: {nginx: proxy_read_timeout, redis: bluequince}'),
     object('Service', 'rabbitmq', 'spec: {ports: [{port: 5672}]}'),
   );
   const workloads = apply(

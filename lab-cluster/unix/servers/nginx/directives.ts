@@ -58,10 +58,13 @@ export function isCovered(name: string): boolean {
 const decisive =
   /^(?:auth_\w+|geo|split_clients|(?:fastcgi|uwsgi|grpc)_pass|sub_filter|mirror|stream|mail|js_\w+|dav_methods|secure_link|limit_except|limit_conn|load_module|internal|resolver|client_max_body_size|proxy_(?:read|connect|send)_timeout|proxy_(?:redirect|cache_path|intercept_errors)|proxy_ssl_\w+|ssl_(?:verify_client|client_certificate|dhparam))$/;
 
+/** The lines of these blocks are the user's data, such as tokens, and not directives. */
+const TABLES: ReadonlySet<string> = new Set(['charset_map', 'geo', 'map', 'split_clients', 'types']);
+
 /** The names of such directives, at any depth. */
 export function unreadDirectives(directives: readonly Directive[]): readonly string[] {
   return directives.flatMap(({ name, block = [] }) => [
     ...(decisive.test(name) ? [name] : []),
-    ...unreadDirectives(block),
+    ...(TABLES.has(name) ? [] : unreadDirectives(block)),
   ]);
 }
