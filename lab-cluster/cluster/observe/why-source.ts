@@ -44,6 +44,7 @@ import { slot } from '../../base/sim/machine.ts';
 import { stoppedPods } from '../../components/node/stopped-pods.ts';
 import type { EpisodeList } from '../inputs/episode-list.ts';
 import { pastActions } from './past-actions.ts';
+import { pastPodsOf } from './past-pods.ts';
 import { failedRequestsAt, LOOK_BACK_REQUESTS } from './failed-requests.ts';
 import { kubeletWaitAt, probeFailureAt } from './kubelet-wait.ts';
 
@@ -183,9 +184,10 @@ export function hasServiceRules({ nodes }: Machines): boolean {
   return nodes.some(({ kernel }) => kernel.has(NETFILTER_SLOT));
 }
 
-function recordsAt({ kernel, requests }: WhyParts, timeUs: Micros | undefined): PodHistory {
+function recordsAt({ kernel, requests, store }: WhyParts, timeUs: Micros | undefined): PodHistory {
   const atUs = timeUs ?? kernel.nowUs;
   let former: readonly FormerPod[] | undefined;
+  const pastPods = new Map<KubeObject, readonly Pod[]>();
   let refused: ReadonlySet<string> | undefined;
   let served: ReturnType<typeof lastGoodRequests> | undefined;
   const dated = (): readonly FormerPod[] =>
@@ -194,6 +196,7 @@ function recordsAt({ kernel, requests }: WhyParts, timeUs: Micros | undefined): 
       .map((stop) => ({ pod: stop.pod, dateMs: kernel.calendar.dateUs(stop.atUs) / 1000 }));
   return {
     formerPods: () => (former ??= dated()),
+    pastPodsOf: (cronJob) => slot(pastPods, cronJob, () => pastPodsOf(store, cronJob, atUs)),
     kubeletWait: (pod) => kubeletWaitAt(kernel, pod, atUs),
     probeFailure: (pod, container, probe) => probeFailureAt(kernel, pod, container, probe, atUs),
     lastGoodRequestMs(pod, like) {

@@ -11,6 +11,7 @@ import { assumedFacts, distinctAssumptions } from '../../manifests/application/a
 import { programAssumptions } from '../../manifests/application/assumptions/wording/programs.ts';
 import type { Assumption } from '../../manifests/application/model-types.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
+import { toText } from '../../unix/bytes.ts';
 import { withDistinctKind } from '../view-model/namesake.ts';
 import { mistakeIdentityOf } from './cause.ts';
 import { unprovenRestart } from './facts/pods/pod-restarted.ts';
@@ -19,6 +20,7 @@ import { containerOf } from './mistakes.ts';
 import { containerNamed, ownedBy, podsBehind } from './owned-pods.ts';
 import { type Finding, isHarmless, type Remark, type WhySource } from './question.ts';
 import { type Assumed, uncheckedSettings } from './records/containers.ts';
+import { deletedPodsOf, hasLostItsJobs } from './records/latest-runs.ts';
 import { imageAssumptionsOf, startAssumptionsOf } from './records/start-assumptions.ts';
 import type { WhyAssumption } from './why-types.ts';
 import { despiteText, gapText, runAssumptions } from './wording/assumptions.ts';
@@ -47,7 +49,8 @@ export function assumptionsOf(stored: KubeObject, source: WhySource): readonly A
 /** The replicas of one revision run the same programs, so one pod stands for them. One that has started has records. */
 function samplePods(parent: KubeObject, source: WhySource): readonly Pod[] {
   const samples = new Map<string, Pod>();
-  for (const pod of podsBehind(parent, source)) {
+  const deleted = deletedPodsOf(parent, source).filter(({ status }) => status.phase === 'Succeeded');
+  for (const pod of [...podsBehind(parent, source), ...deleted.slice(-1)]) {
     const revision = controllerOf(pod)?.uid ?? pod.metadata.uid;
     const known = samples.get(revision);
     if (known === undefined ? samples.size < MAX_SAMPLES : known.status.phase === 'Pending') samples.set(revision, pod);
@@ -114,9 +117,12 @@ function factsOfRisk({ diagnosis, facts }: Remark): Assumed['facts'] {
 }
 
 function ofSchedule(object: KubeObject, source: WhySource): readonly Assumed[] {
-  if (object.kind !== 'CronJob' || valueAt(object, ['status', 'lastSuccessfulTime']) !== undefined) return [];
-  if (ownedBy<Job>(source, 'jobs', object).some(({ status }) => status.succeeded || status.failed)) return [];
+  if (object.kind !== 'CronJob') return [];
   const { name, namespace = 'default' } = object.metadata;
+  if (hasLostItsJobs(object, source) && deletedPodsOf(object, source).length === 0)
+    return [{ name: 'limit', ...runAssumptions.forgottenRuns({ name, namespace }) }];
+  if (valueAt(object, ['status', 'lastSuccessfulTime']) !== undefined) return [];
+  if (ownedBy<Job>(source, 'jobs', object).some(({ status }) => status.succeeded || status.failed)) return [];
   return [{ name: 'not-run', ...runAssumptions.notRun({ name, namespace }) }];
 }
 
@@ -143,27 +149,31 @@ function ofSettings(object: KubeObject, source: WhySource): readonly Assumed[] {
 
 function ofContainers(pod: Pod, source: WhySource): readonly Assumed[] {
   const unknown = imageAssumptionsOf(pod, source);
-  const forgotten = (source.evidence?.(pod) ?? []).flatMap(({ name, gaps, isFromBeforeReload }) =>
-    isFromBeforeReload ? [{ name, isPlaceholder: gaps.some(({ type }) => type === 'placeholder'), limits: [] }] : [],
-  );
-  return [...source.containers(pod), ...forgotten].flatMap(
-    ({ name, isPlaceholder, limits: [line] }): readonly Assumed[] => {
-      if (unknown.some((assumption) => containerOf(assumption) === name)) return [];
-      const container = containerNamed(pod, name);
-      if (isPlaceholder && container !== undefined)
-        return [
-          {
-            name: 'unknown-program',
-            ...programAssumptions.unknownProgram({ image: container.image, container: name }),
-          },
-        ];
-      if (line === undefined) return [];
+  const present = source.containers(pod);
+  // After a reload or the pod's deletion, only the records are left of a container.
+  const removed = (source.evidence?.(pod) ?? [])
+    .filter(({ name }) => !present.some((container) => container.name === name))
+    .map(({ name, gaps }) => ({
+      name,
+      isPlaceholder: gaps.some(({ type }) => type === 'placeholder'),
+      limits: gaps.flatMap((gap) => (gap.type === 'feature' ? [toText(gap.text)] : [])),
+    }));
+  return [...present, ...removed].flatMap(({ name, isPlaceholder, limits: [line] }): readonly Assumed[] => {
+    if (unknown.some((assumption) => containerOf(assumption) === name)) return [];
+    const container = containerNamed(pod, name);
+    if (isPlaceholder && container !== undefined)
       return [
         {
-          name: 'limit',
-          ...runAssumptions.hitLimit({ container: name, line: withoutSecretValues(line, pod, source) }),
+          name: 'unknown-program',
+          ...programAssumptions.unknownProgram({ image: container.image, container: name }),
         },
       ];
-    },
-  );
+    if (line === undefined) return [];
+    return [
+      {
+        name: 'limit',
+        ...runAssumptions.hitLimit({ container: name, line: withoutSecretValues(line, pod, source) }),
+      },
+    ];
+  });
 }

@@ -194,6 +194,8 @@ export interface WhySource extends Partial<PodHistory> {
 export interface PodHistory {
   /** Oldest first. */
   readonly formerPods: () => readonly FormerPod[];
+  /** The pods of a CronJob's Jobs, also of deleted ones, each in its last version. etcd's compaction forgets them. */
+  readonly pastPodsOf: (cronJob: KubeObject) => readonly Pod[];
   readonly kubeletWait: (pod: Pod) => KubeletWait | undefined;
   /** The output of the probe, if its newest result is a failure. */
   readonly probeFailure: (pod: Pod, container: string, probe: ProbeKind) => string | undefined;

@@ -5,11 +5,22 @@ import { apply, workload } from '../../../testing/fixtures/flow-scenarios.ts';
 import { finishReload, resumed } from '../../../testing/fixtures/reload.ts';
 import { nginx, service, startScenario } from '../../../testing/fixtures/request-scenarios.ts';
 
-const OPTIONS = { seed: 1, workers: 1 };
+const OPTIONS = { seed: 1, workers: 1, kubernetes: '1.37' };
 const DEMANDS = [
   'args: [--fast], ports: [{containerPort: 81}, {containerPort: 53, protocol: UDP}], resources: {limits: {memory: 64Mi}}',
   'livenessProbe: {httpGet: {port: 81, path: /live, scheme: HTTPS}}, securityContext: {runAsNonRoot: true, readOnlyRootFilesystem: true}',
 ].join(', ');
+const READS_VARIABLE = `apiVersion: batch/v1
+kind: Job
+metadata: {name: reads-variable}
+spec:
+  template:
+    spec:
+      restartPolicy: Never
+      volumes: [{name: v, emptyDir: {}}]
+      initContainers: [{name: setup, image: "ghcr.io/acme/setup:1", volumeMounts: [{name: v, mountPath: /v}]}]
+      containers:
+        - {name: main, image: busybox, command: ["true"], env: [{name: A, valueFrom: {fileKeyRef: {volumeName: v, path: env, key: K}}}]}`;
 const clusters = new Map<string, Cluster>();
 
 function job(name: string, container: string): string {
@@ -42,6 +53,7 @@ beforeAll(() => {
     caller('calls-placeholder', 'api'),
     caller('calls-nginx', 'web'),
     job('unknown', 'image: "ghcr.io/acme/task:1"'),
+    READS_VARIABLE,
     job('foreign', 'image: eclipse-temurin, command: [/app/migrate]'),
   );
   const { cluster } = startScenario({ options: OPTIONS, setup: `${servers}\nsleep 90\n${jobs}\nsleep 60` });
@@ -80,6 +92,10 @@ describe.each(['before', 'after'])('%s a reload', (moment) => {
     ['jobs', 'calls-placeholder', 'the program behind Service api, and has made up its answers'],
   ])('%s/%s assumes: %s', (plural, name, text) => {
     expect(assumed(plural, name)).toEqual([expect.stringContaining(text)]);
+  });
+
+  test('a Job with a made-up variable rests on the image that should have written it', () => {
+    expect(assumed('jobs', 'reads-variable')).toContainEqual(expect.stringContaining('ghcr.io/acme/setup:1'));
   });
 
   test.each([

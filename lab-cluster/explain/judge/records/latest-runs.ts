@@ -1,4 +1,5 @@
 // Chooses the runs whose records speak for a workload. Its replicas run the same programs, so one pod stands for them.
+import type { CronJob } from '../../../api/batch/cron-job/types.ts';
 import type { Job } from '../../../api/batch/job/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
@@ -25,10 +26,23 @@ function latestAmong(pods: readonly Pod[], source: WhySource): readonly Containe
 /** A Job is judged after its pods have failed, or have been deleted. */
 function endedPodsOf(workload: KubeObject, source: WhySource): readonly Pod[] {
   const owners = workload.kind === 'CronJob' ? ownedBy<Job>(source, 'jobs', workload) : [workload];
-  return owners.flatMap((owner) => [
+  const ofOwners = owners.flatMap((owner) => [
     ...allPodsOf(source, owner),
     ...(owner.kind === 'Job' ? formerPodsOf(source, owner).map(({ pod }) => pod) : []),
   ]);
+  return [...ofOwners, ...deletedPodsOf(workload, source)];
+}
+
+/** The pods of a CronJob whose history limit or TTL has removed all its successful Jobs. */
+export function deletedPodsOf(workload: KubeObject, source: WhySource): readonly Pod[] {
+  return hasLostItsJobs(workload, source) ? (source.pastPodsOf?.(workload) ?? []) : [];
+}
+
+/** Whether it is a CronJob that has succeeded, but has no successful pod left. */
+export function hasLostItsJobs(workload: KubeObject, source: WhySource): boolean {
+  if (workload.kind !== 'CronJob' || (workload as CronJob).status?.lastSuccessfulTime === undefined) return false;
+  const pods = ownedBy<Job>(source, 'jobs', workload).flatMap((job) => allPodsOf(source, job));
+  return !pods.some(({ status }) => status.phase === 'Succeeded');
 }
 
 /** A container whose image has been changed since hasn't run yet. */

@@ -6,6 +6,7 @@ import { workloadOf } from '../../../manifests/application/workload.ts';
 import { podsBehind } from '../owned-pods.ts';
 import type { WhySource } from '../question.ts';
 import type { Assumed } from './containers.ts';
+import { hasLostItsJobs } from './latest-runs.ts';
 import { runAssumptions } from '../wording/assumptions.ts';
 
 /** For workloads that run to their end. The requests of a server are judged one by one, each with its own calls. */
@@ -13,8 +14,11 @@ export function madeUpAnswers(object: KubeObject, source: WhySource): readonly A
   const { restartPolicy = 'Always' } = workloadOf(object)?.spec ?? {};
   if (restartPolicy === 'Always') return [];
   const pods = podsBehind(object, source);
-  // A reload forgets the calls, so then each address in the settings counts.
-  const isForgotten = pods.some((pod) => source.evidence?.(pod).some(({ isFromBeforeReload }) => isFromBeforeReload));
+  // A reload forgets the calls, and a deleted pod has no owner to give them to. Then each address in the settings
+  // counts.
+  const isForgotten =
+    hasLostItsJobs(object, source) ||
+    pods.some((pod) => source.evidence?.(pod).some(({ isFromBeforeReload }) => isFromBeforeReload));
   const wasCalled = (link: Link): boolean => link.isSeen === true || (isForgotten && link.isDoubtful !== true);
   const reached = new Set(calledServices(object, source, wasCalled));
   const assumed: Assumed[] = [];

@@ -22,6 +22,11 @@ export const runAssumptions = defineAssumptions({
     summary: 'A CronJob was not run',
     next: `Run it now: kubectl create job ${cronJob.name}-test --from=cronjob/${cronJob.name}${inNamespace(cronJob)}`,
   }),
+  forgottenRuns: (cronJob: { name: string; namespace?: string }) => ({
+    text: 'its finished pods have been deleted, so kubelab no longer knows whether it ran all of their code',
+    summary: 'The finished pods of a CronJob have been deleted',
+    next: `Run it again: kubectl create job ${cronJob.name}-test --from=cronjob/${cronJob.name}${inNamespace(cronJob)}`,
+  }),
   versionSkew: ({ kubelet, server }: { kubelet: string; server: string }) => ({
     text: `a kubelet of ${kubelet} works with an API server of ${server}, although the version skew policy forbids that`,
     next: 'Upgrade the control plane first',
