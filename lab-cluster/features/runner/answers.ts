@@ -82,6 +82,18 @@ export function ruledOn(cluster: Cluster, key: string, files?: InstalledFiles, t
   return object && why && { object, why, ruling: rulingOn(object, why, cluster.whySource(timeUs), files) };
 }
 
+/**
+ * The same, but a workload that is gone is judged as it was before its deletion began. A Job's TTL or a hook's delete
+ * policy can remove it the moment it ends. Undefined if etcd has compacted that version.
+ */
+export function lastRuledOn(cluster: Cluster, key: string, files?: InstalledFiles): Ruled | undefined {
+  if (cluster.objectAt(key) !== undefined) return ruledOn(cluster, key, files);
+  const last = cluster.parts.store
+    .versionsOf(key)
+    .findLast(({ value }) => value !== undefined && value.metadata.deletionTimestamp === undefined);
+  return last?.value && workloadOf(last.value) && ruledOn(cluster, key, files, last.timeUs);
+}
+
 export function requestOf({ last }: Answer): LoggedRequest {
   return last.record.first.request;
 }
@@ -190,15 +202,16 @@ function judged(cluster: Cluster, probe: Sender, found: RequestFailure, grade: G
   return { cause, call, because, place, certainty: isSure ? 'proven' : 'unproven' };
 }
 
-/** Whether the request depends on pods that fail here, but might work with their real program. */
+/** Whether the request depends on pods that fail here, but might work with their real program or cluster. */
 function hasDoubtfulPods(cluster: Cluster, probe: Sender, { startUs }: LoggedRequest): boolean {
   const model = cluster.parts.application.at(startUs);
   const workloads = objectsBehind(objectIn(model, probe), model).filter(
     (each) => workloadOf(each) !== undefined && isDown(each),
   );
-  return workloads.some(
-    (each) => ruledOn(cluster, storeKeyOf(cluster, each), undefined, startUs)?.ruling.state === 'uncertain',
+  const rulings = workloads.flatMap(
+    (each) => ruledOn(cluster, storeKeyOf(cluster, each), undefined, startUs)?.ruling ?? [],
   );
+  return rulings.some(({ state, restsOnPlaceholder }) => restsOnPlaceholder || state === 'uncertain');
 }
 
 /** The judge's cause of an answer that is not good. */

@@ -14,7 +14,7 @@ import { disagreementIn } from '../../explain/judge/cause.ts';
 import { causeKeyOf, type Ruled, type Ruling } from '../../explain/judge/settled/ruling.ts';
 import { adviceForFiles, type Why } from '../../explain/judge/why-types.ts';
 import { nameKey, objectNameOf } from '../../manifests/application/object-names.ts';
-import { ruledOn } from '../runner/answers.ts';
+import { lastRuledOn } from '../runner/answers.ts';
 import { adviceAbout, otherPlaceOf, questionTypeOf } from '../runner/result/file-question.ts';
 import { consequencesOf } from './consequences.ts';
 import { defineWording, type Found } from './finding.ts';
@@ -54,7 +54,7 @@ const diagnoses = defineWording({
 
 export function answersOf(trial: Trial): readonly Ruled[] {
   const files = { model: trial.model, isWhole: isWhole(trial.request.project) };
-  return [...trial.applied.keys()].flatMap((key) => ruledOn(trial.cluster, key, files) ?? []);
+  return [...trial.applied.keys()].flatMap((key) => lastRuledOn(trial.cluster, key, files) ?? []);
 }
 
 /** `earlier`: the errors of the files. An object that only misses a rejected one is added to that cause. */

@@ -45,9 +45,7 @@ export function workloadResults(
   const created = [...trial.applied].flatMap(([key, object]) => {
     if (workloadOf(object) === undefined) return [];
     const answer = byKey.get(key);
-    // ttlSecondsAfterFinished has removed the Job.
-    const last =
-      answer?.object ?? trial.cluster.parts.store.versionsOf(key).findLast(({ value }) => value)?.value ?? object;
+    const last = answer?.object ?? object;
     const state = answer !== undefined && assumes(answer, 'not-run') ? 'not run' : stateText(last);
     return [resultOf(objectNameOf(object), state, last, answer)];
   });

@@ -1,7 +1,7 @@
 // Finds the cause of a symptom. Special causes come first, and the judge explains the rest.
 import type { Ruling } from '../../../explain/judge/settled/ruling.ts';
 import { hasFinding } from '../../../explain/judge/why-types.ts';
-import { failureOfTraffic, ruledOn } from '../../runner/answers.ts';
+import { failureOfTraffic, lastRuledOn } from '../../runner/answers.ts';
 import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { Loss, Symptom, SymptomOf } from '../run/symptom.ts';
 import { defineWording, type Explanation } from './cause.ts';
@@ -35,7 +35,7 @@ export function findCause(symptom: Symptom, run: RehearsalRun): Explanation {
 
 function rulingsOn(symptom: Symptom, run: RehearsalRun): readonly Ruling[] {
   const objects = [symptom.type === 'loss' ? symptom.service : [], symptom.object ?? []].flat();
-  return objects.flatMap((object) => ruledOn(run.cluster, run.keyOf(object))?.ruling ?? []);
+  return objects.flatMap((object) => lastRuledOn(run.cluster, run.keyOf(object))?.ruling ?? []);
 }
 
 function specialCause(symptom: Symptom, run: RehearsalRun): Explanation | undefined {
@@ -69,7 +69,7 @@ function whyHookFails(symptom: SymptomOf<'stuck'>, run: RehearsalRun): Explanati
 function askJudge(symptom: Symptom, run: RehearsalRun): Explanation | undefined {
   const loss = symptom.type === 'loss' ? symptom : undefined;
   for (const object of [loss?.service ?? [], symptom.object ?? []].flat()) {
-    const answer = ruledOn(run.cluster, run.keyOf(object));
+    const answer = lastRuledOn(run.cluster, run.keyOf(object));
     if (answer === undefined || !hasFinding(answer.why)) continue;
     const { mistake } = answer.ruling;
     // The simulated program opens only the declared ports, so a run can neither show this mistake nor prove its repair.

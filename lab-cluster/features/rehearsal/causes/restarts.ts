@@ -56,16 +56,27 @@ export function keepsRestarting(symptom: SymptomOf<'stuck' | 'loss'>, run: Rehea
     const status = lastingStatuses(object as Pod).find(({ name }) => name === cause?.container);
     return isAtRest && cause?.origin === 'program' && status?.restartCount === 1 && status.ready;
   });
-  if (answer !== undefined) return { cause: 'keeps-restarting', ...fromAnswer(symptom.object, answer) };
+  const broken = brokenContainerOf(symptom.object, run);
+  const hidesFailure = (container: string | undefined): boolean => broken !== undefined && broken !== container;
+  if (answer !== undefined && !hidesFailure(answer.why.cause?.container))
+    return { cause: 'keeps-restarting', ...fromAnswer(symptom.object, answer) };
   const workload = workloadOf(symptom.object);
   if (workload === undefined) return undefined;
   const pods = [...run.podsOf(workload), ...(symptom.type === 'loss' && symptom.pod ? [symptom.pod] : [])];
   const messagesOf = (reason: string): readonly string[] => eventsOfReplicas(run, pods, reason);
   const kill = probeKillIn(workload, messagesOf, () => run.application);
-  if (kill === undefined || isOfScenario(kill.evidence)) return undefined;
+  if (kill === undefined || isOfScenario(kill.evidence) || hidesFailure(kill.container)) return undefined;
   if (kill.mistake !== undefined) return { cause: 'keeps-restarting', ...fromMistake(kill.mistake) };
   const evidence = withoutSecretValues(kill.evidence, symptom.object, run.cluster.whySource());
   return { cause: 'keeps-restarting', field: kill.field, ...words.killed({ container: kill.container, evidence }) };
+}
+
+/** The container whose failure the judge has proven at rest. The restarts of a neighbour must not hide it. */
+function brokenContainerOf(object: KubeObject, run: RehearsalRun): string | undefined {
+  const answer = run.disturbance === 'none' ? ruledOn(run.cluster, run.keyOf(object)) : undefined;
+  return answer?.ruling.state === 'broken' && !answer.ruling.restsOnPlaceholder
+    ? answer.why.cause?.container
+    : undefined;
 }
 
 /** In the middle of a scenario, the answer about the workload would be about any pod that is starting. */

@@ -7,7 +7,7 @@ import { imageOf } from '../../../manifests/application/hazards/reading/image-fa
 import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
 import { chainOf } from '../../../explain/judge/cause.ts';
 import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
-import { countedFailure, failureIn, ruledOn } from '../../runner/answers.ts';
+import { countedFailure, failureIn, lastRuledOn } from '../../runner/answers.ts';
 import { caveatOfNeed, caveatsOf } from '../../runner/result/caveats.ts';
 import type { Caveat } from '../../runner/result/ledger.ts';
 import { mainProbes, type Probe } from '../../runner/probes.ts';
@@ -84,7 +84,7 @@ export function caveatsOfRun(run: RehearsalRun): readonly Caveat[] {
   const ofNeeds = needsOfRun(run)
     .filter(({ standIn }) => standIn.isKinder)
     .map(caveatOfNeed);
-  return [...caveatsOf([...run.applied].flatMap((key) => ruledOn(run.cluster, key) ?? [])), ...ofNeeds];
+  return [...caveatsOf([...run.applied].flatMap((key) => lastRuledOn(run.cluster, key) ?? [])), ...ofNeeds];
 }
 
 /** Reports the problems that the judge has found since it was last asked. */
@@ -117,8 +117,8 @@ function groupsByCause(
   isWanted: (answer: Answer) => boolean,
 ): readonly (readonly [Answer, ...Answer[]])[] {
   const answers = [...run.applied].flatMap((key) => {
-    const [object, why] = [run.cluster.objectAt(key), run.cluster.why(key)];
-    return object && why ? [{ key, object, why }] : [];
+    const answer = lastRuledOn(run.cluster, key);
+    return answer === undefined ? [] : [{ key, object: answer.object, why: answer.why }];
   });
   const troubled = answers.filter((answer) => run.failed.has(answer.key) || isWanted(answer));
   return rootCauses(troubled, run.application).map(({ root, affected }) => [root, ...affected]);

@@ -86,6 +86,7 @@ describe.each([
 
 describe("a liveness probe that disagrees with a placeholder's port", () => {
   const doubtful = `{ name: app, image: "${OWN_IMAGE}", ${PORT}, livenessProbe: { tcpSocket: { port: 9000 } } }`;
+  const second = `{ name: two, image: "${OWN_IMAGE}", ports: [{ containerPort: 81 }], livenessProbe: { tcpSocket: { port: 9001 } } }`;
   const workload = (...containers: readonly string[]): string => {
     const template = `{ metadata: { labels: { app: web } }, spec: { containers: [${containers.join(', ')}] } }`;
     return flowManifest(
@@ -98,15 +99,68 @@ describe("a liveness probe that disagrees with a placeholder's port", () => {
   test('is a question by itself', () => expectTitle('Open questions', [workload(doubtful), flowService('web')]));
 
   describe.each([
-    ['a database without a password', '{ name: db, image: "postgres:16" }'],
-    ['a program that the image lacks', '{ name: tool, image: "busybox:1.37", command: [bash] }'],
+    ['a database without a password', '{ name: db, image: "postgres:16" }', 'POSTGRES_PASSWORD'],
+    ['a program that the image lacks', '{ name: tool, image: "busybox:1.37", command: [bash] }', 'bash'],
     [
       'a wrong probe of a known server',
       '{ name: cache, image: "redis:7", livenessProbe: { tcpSocket: { port: 6000 } } }',
+      '6000',
     ],
-  ])('does not excuse %s', (_, faulty) => {
-    test('in a container after it', () => expectTitle('Broken', [workload(doubtful, faulty), flowService('web')]));
-    test('in a container before it', () => expectTitle('Broken', [workload(faulty, doubtful), flowService('web')]));
+  ])('does not excuse %s', (_, faulty, cause) => {
+    async function expectCause(...containers: readonly string[]): Promise<void> {
+      const { tried, tested } = await reportsOf([workload(...containers), flowService('web')]);
+      expect({ try: tried.title, test: tested.title }).toEqual({ try: 'Broken', test: 'Broken' });
+      const mistakes = tried.causes.filter(({ type }) => type === 'mistake');
+      expect(mistakes.map(({ text }) => text)).toContainEqual(expect.stringContaining(cause));
+      expect(tested.findings.map(({ because }) => because)).toEqual([expect.stringContaining(cause)]);
+    }
+
+    test('in a container after it', () => expectCause(doubtful, faulty));
+    test('in a container before it', () => expectCause(faulty, doubtful));
+    test('beside two such probes', () => expectCause(doubtful, second, faulty));
+  });
+});
+
+describe('a Job that is deleted as soon as it ends', () => {
+  const template = (container: string): string =>
+    `template: { spec: { restartPolicy: Never, containers: [{ name: main, ${container} }] } }`;
+  const job = (container: string): string =>
+    flowManifest('Job', 'task', `spec: { ttlSecondsAfterFinished: 0, backoffLimit: 0, ${template(container)} }`);
+  const cronJob = (container: string): string =>
+    flowManifest(
+      'CronJob',
+      'task',
+      `spec: { schedule: "0 3 * * *", successfulJobsHistoryLimit: 0, jobTemplate: { spec: { ${template(container)} } } }`,
+    );
+  // `test` passes nothing without a workload that keeps running.
+  const web = flowWorkload('web');
+  const SUCCEEDS = 'image: "busybox:1.37", command: ["true"]';
+
+  describe.each([
+    ['by its TTL', job],
+    ["by its CronJob's history limit", cronJob],
+  ])('%s', (_, manifest) => {
+    test('runs in a try if all its code is simulated', async () => {
+      const { tried, tested } = await reportsOf([web, manifest(SUCCEEDS)]);
+      expect({ try: tried.title, test: tested.outcome }).toEqual({ try: 'It runs', test: 'passed' });
+    });
+
+    test.each([
+      [`image: "${OWN_IMAGE}"`, OWN_IMAGE],
+      ['image: "postgres:16", command: [/scripts/backup]', 'does not know the program'],
+      [`${SUCCEEDS}, resources: { limits: { memory: 5Mi } }`, 'at most 5Mi'],
+    ])('keeps what it has assumed with %s', async (container, assumed) => {
+      const tried = await expectTitle('The wiring holds', [web, manifest(container)]);
+      expect(JSON.stringify(tried)).toContain(assumed);
+    });
+  });
+
+  test('is broken if it has failed', () =>
+    expectTitle('Broken', [web, job('image: "busybox:1.37", command: ["false"]')]));
+
+  test('keeps its assumptions while a long Job runs', () => {
+    const long = flowManifest('Job', 'long', `spec: { ${template('image: "busybox:1.37", command: [sleep, "900"]')} }`);
+    return expectTitle('The wiring holds', [web, job(`image: "${OWN_IMAGE}"`), long]);
   });
 });
 
