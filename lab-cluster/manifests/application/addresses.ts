@@ -16,6 +16,8 @@ export interface Address {
   readonly setting: Setting;
   /** A mention is the value of an option or key that is named like a host. */
   readonly isNamedHost?: true;
+  /** nginx has another server or location for the requests that this address doesn't take, or never uses it. */
+  readonly isDispensable?: true;
   readonly variable?: string;
   /** `name` is that of the variable, of the container with the command, or of the file. */
   readonly place: { readonly in: 'variable' | 'command' | 'file' | 'nginx'; readonly name: string };
@@ -314,13 +316,30 @@ function operandOf(program: string, words: readonly string[]): Parts | undefined
  */
 function inNginx({ directives }: NginxSettings): readonly Address[] {
   const upstreams = new Set(directives.flatMap(({ name, values }) => (name === 'upstream' ? values : [])));
-  return directives.flatMap(({ name, values, parent, file }): readonly Address[] => {
+  const hasFallback = directives.some(
+    ({ name, values }) => name === 'error_page' && values.includes('502') && values.some((each) => /^[=@]/.test(each)),
+  );
+  return directives.flatMap(({ name, values, parent, file }, index): readonly Address[] => {
     const isUpstream = name === 'server' && parent === 'upstream';
     if (!isUpstream && !/^(?:proxy|fastcgi|uwsgi|grpc)_pass$/.test(name)) return [];
     const [, scheme, rest = ''] = /^(?:(\w+):\/\/)?(.*)$/s.exec(values[0] ?? '') ?? [];
     const [, host, port] = WHOLE.exec(rest) ?? [];
     if (host === undefined || (!isUpstream && upstreams.has(host))) return [];
     const use = rest.includes('$') || values.includes('resolve') ? 'setting' : 'start';
-    return [{ ...partsOf(host, port, scheme ?? 'http'), setting: file, place: { in: 'nginx', name: '' }, use }];
+    const isDispensable = hasFallback || (isUpstream && !isOnlyServer(directives, index));
+    const parts = { ...partsOf(host, port, scheme ?? 'http'), ...(isDispensable && { isDispensable }) };
+    return [{ ...parts, setting: file, place: { in: 'nginx', name: '' }, use }];
   });
+}
+
+/** Whether the `server` at this index is alone in its `upstream` block, and requests are passed to that block. */
+function isOnlyServer(directives: NginxSettings['directives'], index: number): boolean {
+  const start = directives.findLastIndex(({ name }, at) => at < index && name === 'upstream');
+  const end = directives.findIndex(({ parent }, at) => at > index && parent !== 'upstream');
+  const servers = directives.slice(start, end < 0 ? undefined : end).filter(({ name }) => name === 'server');
+  const isUsed = directives.some(
+    ({ name, values: [target = ''] }) =>
+      name.endsWith('_pass') && target.replace(/^\w+:\/\//, '').split(/[/$]/)[0] === directives[start]?.values[0],
+  );
+  return servers.length === 1 && isUsed;
 }

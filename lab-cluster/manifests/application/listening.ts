@@ -224,7 +224,8 @@ function hasOwnPorts(
   options: readonly string[],
 ): boolean {
   // The files of these images name only the ports that the simulation needs.
-  if (image.component !== undefined || image.operator !== undefined || !settings.hasAllVariables) return false;
+  if (image.component !== undefined || image.operator !== undefined || hasUnknownSettings(image, container, settings))
+    return false;
   if (settings.unknownMounts.some((path) => WEB_SERVER_FOLDERS.test(path) && !isWithin(path, '/etc/localtime')))
     return false;
   // This is redis-server --sentinel under another name.
@@ -236,6 +237,16 @@ function hasOwnPorts(
   const isPlain = image.server !== undefined && (image.protocol === 'tcp' || image.ports?.length === 1);
   const opening = isPlain ? options.filter((option) => /^--(?:http|rest$|sentinel|cluster)/.test(option)) : options;
   return !isConfigured(image, { mounts, env }, opening);
+}
+
+/** The variables that only set up new data, such as a first password, open no port whatever their values are. */
+function hasUnknownSettings(
+  { data }: ImageDefinition,
+  { env = [], envFrom = [] }: Container,
+  { hasAllVariables, variables }: ContainerSettings,
+): boolean {
+  if (hasAllVariables) return false;
+  return envFrom.length > 0 || env.some(({ name }) => !variables.has(name) && data?.setOnce.includes(name) !== true);
 }
 
 function nginxListening(nginx: NginxSettings, ofImage: readonly number[], declared: readonly number[]): Listening {

@@ -41,9 +41,11 @@ import { mountedProgram } from './mounts/mounted-program.ts';
 import { readOnlyWrite } from './mounts/read-only-write.ts';
 import { blockedCall, blockedIngress } from './network/blocked-call.ts';
 import { blockedDns } from './network/blocked-dns.ts';
+import { closedUpstream } from './network/closed-upstream.ts';
 import { ignoredPolicy } from './network/ignored-policy.ts';
 import { nodePortRange } from './network/node-port-range.ts';
 import { nodeResolver } from './network/node-resolver.ts';
+import { plainUpstream } from './network/plain-upstream.ts';
 import { policyRules } from './network/policy-rules.ts';
 import { sharedPort } from './network/shared-port.ts';
 import { takenAddress } from './network/taken-address.ts';
@@ -103,6 +105,8 @@ export const hazardRules: readonly Rule<Finding>[] = [
   peerDeadlock,
   nodeResolver,
   blockedCall,
+  closedUpstream,
+  plainUpstream,
   forbiddenKubectl,
   shortDeadline,
   misreadSchedule,

@@ -9,7 +9,7 @@ import { type Address, addressesOf } from '../addresses.ts';
 import { type Setting, settingsOf } from '../container-settings.ts';
 import { defineWording } from '../finding.ts';
 import { imageOf } from '../hazards/reading/image-facts.ts';
-import { answerAt, runningContainers } from '../listening.ts';
+import { answerAt, listeningOf, runningContainers } from '../listening.ts';
 import { isUnreadable, namesAround } from '../look-up.ts';
 import type { Link, Note, Repair } from '../model-types.ts';
 import {
@@ -24,6 +24,7 @@ import {
 import { rows } from '../note-rows.ts';
 import { CANNOT_START } from '../pod-failures.ts';
 import { bestRepair } from '../repairs/best-repair.ts';
+import { selectionOf } from '../selection.ts';
 import { grouped, kindKeyOf, type Surroundings } from '../surroundings.ts';
 import { kindsWithPods, type Workload, workloadOf } from '../workload.ts';
 import { type ServiceHost, serviceHostOf } from './service-host.ts';
@@ -57,6 +58,11 @@ const causes = defineWording({
     because: `${portClause(address)}, but the headless Service ${need.wants.name} does not translate it to the port ${target} of its pods`,
     repair: withPort(need, address, target),
     note: { ...portNote(address, 'Pods have', [target]), title: 'A headless Service maps no port.' },
+  }),
+  podPortClosed: ({ address, need, open }: { address: Address; need: Need; open: readonly number[] }) => ({
+    because: `${portClause(address)}, but the pods of the headless Service ${need.wants.name} listen on ${listed(open.map(String))}`,
+    repair: open.length === 1 && open[0] ? withPort(need, address, open[0]) : safe('Use a port of the pods'),
+    note: { ...portNote(address, 'Pods have', open), title: 'Nothing listens on this port.' },
   }),
   portMissing: (evidence: {
     address: Address;
@@ -166,9 +172,10 @@ export function addressLink(workload: Workload, address: Address, around: Surrou
     return undefined;
   const ends = { ...need, ...(address.port !== undefined && !setting.isSecret && { part: String(address.port) }) };
   const fault =
-    use === 'mention' || named.isOfPod || isUnreadable(named.wants, around)
+    use === 'mention' || isUnreadable(named.wants, around)
       ? undefined
-      : portFault(need, address, services);
+      : ((named.isOfPod ? undefined : portFault(need, address, services)) ??
+        closedPodPort(need, address, services, around));
   // The pod starts also if the port is wrong, unless it waits for it.
   const call = address.place.in === 'nginx' && use === 'start' ? { ...address, use: 'call' as const } : address;
   return fault === undefined
@@ -284,7 +291,7 @@ function fieldOf({ source }: Address['setting']): Note['field'] {
   return source && { object: source.object, path: [map, source.key] };
 }
 
-function placeOf({ place: { in: holder, name }, setting: { source, dockerfile } }: Address): string {
+export function placeOf({ place: { in: holder, name }, setting: { source, dockerfile } }: Address): string {
   const place = {
     variable: `the variable ${name}`,
     command: `the command of the container ${name}`,
@@ -323,7 +330,7 @@ function portClause(address: Address): string {
   return `${placeOf(address)} ${setting.isSecret ? 'has a port' : `${isUsualPort ? 'implies' : 'has'} port ${port}`}`;
 }
 
-function portNote({ host, port, setting }: Address, label: string, others: readonly number[]): Note {
+export function portNote({ host, port, setting }: Address, label: string, others: readonly number[]): Note {
   return { ...(!setting.isSecret && rows(['Calls', `${host}:${port}`], [label, others])), field: fieldOf(setting) };
 }
 
@@ -337,7 +344,7 @@ function portFault(
   address: Address,
   services: readonly Service[],
 ): Omit<Fault, 'outcome' | 'state'> | undefined {
-  const { port, isUsualPort, setting, host, use } = address;
+  const { port } = address;
   const ports = portsOf(services);
   if (port === undefined || services.some(({ spec }) => spec.type === 'ExternalName')) return undefined;
   const name = 'missing-service-port';
@@ -346,14 +353,37 @@ function portFault(
     if (typeof target !== 'number' || ports.some(({ targetPort }) => targetPort === port)) return undefined;
     return { name, ...causes.headlessPort({ address, need, target }) };
   }
-  // A program may add its own port to a setting without one.
-  if (
-    ports.some((each) => each.port === port) ||
-    (isUsualPort && use === 'setting' && setting.text.endsWith(host) && /HOST/.test(address.place.name))
-  )
-    return undefined;
+  if (ports.some((each) => each.port === port) || mayGetOwnPort(address)) return undefined;
   const meant = ports.find(({ targetPort }) => targetPort === port) ?? (ports.length === 1 ? ports[0] : undefined);
   return { name, ...causes.portMissing({ address, need, ports, meant }) };
+}
+
+/** A program may add its own port to a setting without one. */
+function mayGetOwnPort({ isUsualPort, use, setting, host, place }: Address): boolean {
+  return isUsualPort === true && use === 'setting' && setting.text.endsWith(host) && /HOST/.test(place.name);
+}
+
+/** The clients of a headless Service connect with its pods, so their ports count, whichever the Service lists. */
+function closedPodPort(
+  need: Need,
+  address: Address,
+  services: readonly Service[],
+  around: Surroundings,
+): Omit<Fault, 'outcome' | 'state'> | undefined {
+  const { port } = address;
+  const isHeadless = ({ spec }: Service): boolean =>
+    spec.clusterIP === 'None' && Object.keys(spec.selector ?? {}).length > 0;
+  if (port === undefined || mayGetOwnPort(address) || !services.every(isHeadless)) return undefined;
+  const servers = services.flatMap(
+    ({ metadata, spec }) => selectionOf(metadata.namespace, { matchLabels: spec.selector ?? {} }, around).samples,
+  );
+  if (servers.some((server) => answerAt(server, port, around).is !== 'closed')) return undefined;
+  const open = servers.flatMap((server) =>
+    runningContainers(server).flatMap((placed) => listeningOf(server, placed, around).ports),
+  );
+  // A pod without any server may wait for the user to start one.
+  if (open.length === 0) return undefined;
+  return { name: 'missing-service-port', ...causes.podPortClosed({ address, need, open: [...new Set(open)] }) };
 }
 
 function absentLink(

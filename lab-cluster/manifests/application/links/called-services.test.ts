@@ -88,6 +88,24 @@ test('a headless Service does not translate ports', () => {
   expect(brokenLines([told('API', 'http://orders:8080'), headless])).toEqual([]);
 });
 
+test.each(['orders', 'orders-0.orders'])('%s, of a headless Service, has only the ports of its pods', (host) => {
+  const files = (port: number, image: string): string[] => [
+    told('DB', `postgres://${host}:${port}/a`),
+    service('orders', '{port: 5432}', 'clusterIP: None, selector: {app: orders}'),
+    workload('orders', `image: ${image}`),
+  ];
+  expect(brokenLines(files(5433, 'postgres:17'))).toEqual([
+    'missing-service-port may-fail env[0].value: the variable DB has port 5433, but the pods of the headless Service orders listen on 5432',
+  ]);
+  expect(editLines(files(5433, 'postgres:17'))).toEqual([`set env[0].value "postgres://${host}:5432/a"`]);
+  const secret = (name: string): string =>
+    `postgres:17, env: [{name: ${name}, valueFrom: {secretKeyRef: {name: absent, key: a}}}]`;
+  expect(brokenLines(files(5433, secret('POSTGRES_PASSWORD')))).toHaveLength(1);
+  expect(brokenLines(files(5433, secret('PGPORT')))).toEqual([]);
+  const right = [files(5432, 'postgres:17'), files(5433, 'postgres:17, args: [-p, "5433"]'), files(5433, 'example/db')];
+  expect(right.flatMap((each) => brokenLines(each))).toEqual([]);
+});
+
 test('an init container that waits for a name without the release cannot start', () => {
   const pod =
     'initContainers: [{name: wait, image: busybox, command: [sh, -c, "until nc -z -w 2 orders 5432; do sleep 1; done"]}]';

@@ -63,7 +63,7 @@ export const backendProtocol = forNginx(function* (ingress, _, around) {
   }
 });
 
-function protocolOf({ metadata, spec }: Service, port: ServicePort, around: Surroundings): Protocol | undefined {
+export function protocolOf({ metadata, spec }: Service, port: ServicePort, around: Surroundings): Protocol | undefined {
   const { targetPort = port.port } = port;
   const [workload] =
     spec.selector === undefined ? [] : around.selected(metadata.namespace, { matchLabels: spec.selector });
