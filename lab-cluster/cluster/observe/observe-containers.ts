@@ -113,7 +113,8 @@ export function startProblemOf(kernel: Kernel, pod: Pod, name: string): StartPro
   const { problem, met } = (locate(kernel, pod, id)?.record ?? runOf(kernel, pod, id)?.container)?.start ?? {};
   const isAboutData = met !== undefined && (met.when.dataHas.length > 0 || met.when.data === 'locked');
   const path = met?.found['path'] ?? (isAboutData ? met.found['data'] : undefined);
-  return problem && { ...problem, path, unset: met?.when.unset, memoryBelow: met?.when.memoryBelow };
+  const dataVersion = met?.found['dataVersion'];
+  return problem && { ...problem, path, unset: met?.when.unset, memoryBelow: met?.when.memoryBelow, dataVersion };
 }
 
 /** Undefined if no container of the pod runs, or it has the network of its node. */

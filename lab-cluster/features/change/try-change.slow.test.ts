@@ -93,6 +93,12 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
     ['!fails-now broken db', 'pods-replaced template-changed db'],
   ],
   [
+    'a database with a made-up password that cannot read its old data',
+    plain(guarded),
+    plain(database({ image: 'postgres:17', password: FROM_LOGIN })),
+    ['!fails-now broken db', 'pods-replaced template-changed db'],
+  ],
+  [
     'Flux renames a Deployment',
     withFlux(web()),
     plain(web({ name: 'site' })),

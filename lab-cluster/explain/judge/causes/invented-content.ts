@@ -1,5 +1,6 @@
 // A program may fail on the made-up content of a stand-in. That is the user's mistake only if the other objects show it
 // by themselves.
+import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { INVENTED } from '../../../api/shared/object/stand-in.ts';
 import { ANSWER_CAUSES } from '../../../base/causes/catalogue.ts';
@@ -8,7 +9,7 @@ import type { Mistake } from '../../../manifests/application/model-types.ts';
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import { isSameMistake, mistakeIdentityOf } from '../cause.ts';
 import { reports } from '../kubernetes-messages.ts';
-import { factsChain, type Finding, isHarmless, type WhySource } from '../question.ts';
+import { type Facts, factsChain, type Finding, isHarmless, type WhySource } from '../question.ts';
 import { basisOf } from '../records/stand-ins.ts';
 import { examinedCauses } from '../wording/examined.ts';
 
@@ -31,7 +32,7 @@ export function blamedStandIn(finding: Finding, object: KubeObject, source: WhyS
   const invented = basis.find(
     (each) => inventedName(each) !== undefined && OF_RIGHTS.test(each.kind) === isAboutRights,
   );
-  if (invented === undefined) return undefined;
+  if (invented === undefined || factsChain(finding).some((facts) => isOfDataVersion(facts, source))) return undefined;
   const blamed = factsChain(finding).flatMap(({ mistake }) => (mistake ? [mistakeIdentityOf(mistake)] : []));
   const isBlamed = (mistake: Mistake): boolean =>
     blamed.some((each) => isSameMistake(each, mistakeIdentityOf(mistake)));
@@ -56,6 +57,12 @@ export function blamedStandIn(finding: Finding, object: KubeObject, source: WhyS
 function isOfRunningProgram({ cause, behind }: Finding): boolean {
   if (cause === 'call-fails') return behind === undefined;
   return cause === 'start-condition' || cause === 'port-closed' || ANSWER_CAUSES.some((each) => each === cause);
+}
+
+/** Only the two images decide whether a program can read the data of its predecessor. */
+function isOfDataVersion({ cause, subject, container }: Facts, source: WhySource): boolean {
+  if (cause !== 'start-condition' || subject?.kind !== 'Pod' || container === undefined) return false;
+  return source.startProblem?.(subject as Pod, container)?.dataVersion !== undefined;
 }
 
 function inventedName({ metadata }: KubeObject): string | undefined {

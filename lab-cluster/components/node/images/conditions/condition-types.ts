@@ -154,6 +154,8 @@ export interface StartProblem {
   readonly unset?: readonly string[] | undefined;
   /** The memory limit is below so many bytes. */
   readonly memoryBelow?: number | undefined;
+  /** The version of the program that wrote the data, if this one cannot use it. */
+  readonly dataVersion?: string | undefined;
 }
 
 /** What the start script of an image has found. */
