@@ -32,7 +32,7 @@ import type { RequestCause } from '../../pictures/request/cause-types.ts';
 import { sentenceText } from '../../pictures/sequence/texts.ts';
 import { parseUrl } from '../../unix/http/url.ts';
 import type { ServerFault } from '../../unix/network.ts';
-import { whenSiteIsEmpty } from './empty-site.ts';
+import { absentSiteFolder, whenSiteIsEmpty } from './empty-site.ts';
 import type { CallProbe, EntranceProbe, Probe } from './probes.ts';
 import type { Answer } from './requests.ts';
 import { shownRedirect } from './shown-redirect.ts';
@@ -176,6 +176,11 @@ export function countedFailure(cluster: Cluster, probe: Probe, answer: Answer): 
   if (gradeOf(answer) === 'good') return undefined;
   const failure = failureIn(cluster, probe, answer);
   if (failure === undefined || isFailure(probe, answer) || lacksRewrite(failure)) return failure;
+  const folder = failure.cause.type === 'no-page' ? absentSiteFolder(cluster, failure.call) : undefined;
+  if (folder !== undefined) {
+    const because = `the server looks for its start page in ${folder}, but neither its image nor a volume has one there`;
+    return { ...failure, because, certainty: 'unproven' };
+  }
   const when = failure.cause.type === 'empty-volume' ? whenSiteIsEmpty(cluster, failure.call) : undefined;
   return when && { ...failure, certainty: when === 'always' ? 'proven' : 'unproven' };
 }

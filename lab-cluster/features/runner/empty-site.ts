@@ -1,10 +1,14 @@
-// Decides whether a web server that has no start page is at fault, if the page would have to come from a volume.
+// Decides whether a web server that has no start page is at fault.
 import type { Pod } from '../../api/core/pod/types.ts';
 import { standInTexts } from '../../api/shared/object/stand-in.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { LoggedRequest } from '../../components/network/logged-request.ts';
+import { isWithin } from '../../components/node/images/configured-by.ts';
+import { unlessSecret } from '../../explain/judge/request/citations.ts';
+import { callOf } from '../../explain/judge/request/failed-call.ts';
 import { mountAt, mountsOf } from '../../manifests/application/hazards/reading/mounts.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
+import { DEFAULT_ROOT } from '../../unix/servers/nginx/default-root.ts';
 
 /**
  * `always`: nothing ever fills the volume. `at-first`: it is a new disk, which the user may fill by hand.
@@ -17,12 +21,7 @@ export function whenSiteIsEmpty(cluster: Cluster, request: LoggedRequest): 'alwa
   if (fault?.type !== 'file' || pod === undefined || workload === undefined) return undefined;
   const mounts = workload.containers.flatMap((placed) => (placed.role === 'main' ? mountsOf(placed, workload) : []));
   const volume = mountAt(fault.file, mounts)?.volume;
-  // Code that wasn't run may write the page, and a stand-in is empty only because kubelab has made it up.
-  if (
-    volume === undefined ||
-    cluster.why(`pods/${request.pod}`)?.assumptions?.some(({ name }) => name !== 'despite-risk')
-  )
-    return undefined;
+  if (volume === undefined || mayGetPage(cluster, request)) return undefined;
   if (volume.emptyDir !== undefined) return 'always';
   const claimName = volume.persistentVolumeClaim?.claimName;
   const claim = cluster.objectAt(`persistentvolumeclaims/${pod.metadata.namespace}/${claimName}`);
@@ -32,4 +31,26 @@ export function whenSiteIsEmpty(cluster: Cluster, request: LoggedRequest): 'alwa
     .ofKind<Pod>('Pod')
     .filter(({ spec }) => spec.volumes?.some((each) => each.persistentVolumeClaim?.claimName === claimName));
   return users.every((user) => around.topOwner(user) === around.topOwner(pod)) ? 'at-first' : undefined;
+}
+
+/**
+ * The folder in which a web server was told to look for its start page, if neither its image nor a volume has a page
+ * there. A proxy that names no folder is meant to have no start page.
+ */
+export function absentSiteFolder(cluster: Cluster, request: LoggedRequest): string | undefined {
+  const { fault } = request;
+  if (fault?.type !== 'file' || fault.reason !== 'missing' || fault.path !== '/') return undefined;
+  const pod = cluster.objectAt(`pods/${request.pod}`);
+  const workload = pod && workloadOf(pod);
+  const folder = fault.file.slice(0, fault.file.lastIndexOf('/'));
+  if (workload === undefined || folder === '' || folder === DEFAULT_ROOT) return undefined;
+  const mounts = workload.containers.flatMap((placed) => (placed.role === 'main' ? mountsOf(placed, workload) : []));
+  const hasVolume = mounts.some(({ at }) => isWithin(at, folder) || isWithin(folder, at));
+  if (hasVolume || mayGetPage(cluster, request)) return undefined;
+  return unlessSecret(callOf(request, cluster.whySource(request.startUs)), folder);
+}
+
+/** Code that wasn't run may write the page, and a stand-in is empty only because kubelab has made it up. */
+function mayGetPage(cluster: Cluster, { pod }: LoggedRequest): boolean {
+  return cluster.why(`pods/${pod}`)?.assumptions?.some(({ name }) => name !== 'despite-risk') === true;
 }

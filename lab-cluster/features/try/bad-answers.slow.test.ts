@@ -55,3 +55,25 @@ test('fails for a refused login, an unknown database and a hidden page, and pass
   await expect(lines.join('')).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata', 'bad-answers.txt'));
   expect(JSON.stringify(report)).not.toMatch(/first123|other456/);
 });
+
+test('asks about a site whose folder is in no image or volume, but not about a server without a start page', async () => {
+  const site = (name: string, directives: string, mount = ''): readonly string[] => [
+    flowManifest('ConfigMap', name, `data: { default.conf: "server { listen 80; ${directives} }" }`),
+    ...exposed(name, {
+      container: `volumeMounts: [{ name: files, mountPath: /etc/nginx/conf.d }, ${mount}]`,
+      pod: `volumes: [{ name: files, configMap: { name: ${name} } }]`,
+    }),
+  ];
+  const report = await triedFiles({
+    'app.yaml': [
+      ...site('typo', 'root /usr/share/nginx/htlm;'),
+      ...site('right', 'root /usr/share/nginx/html;'),
+      ...site('proxy', 'location /api/ { proxy_pass http://right/; }'),
+      ...site('assets', 'root /site;', '{ name: files, mountPath: /site/assets }'),
+    ],
+  });
+  expect(report.outcome).toBe('not-judged');
+  expect(report.causes.map(({ text }) => text)).toEqual([
+    'In the simulation, the request to http://typo/ fails (404 Not Found): the server looks for its start page in /usr/share/nginx/htlm, but neither its image nor a volume has one there.',
+  ]);
+});

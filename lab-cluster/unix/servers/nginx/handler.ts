@@ -7,6 +7,7 @@ import { demandedBy, type HttpRequest, type HttpResponse } from '../../http/serv
 import type { Bytes, Process } from '../../program.ts';
 import type { Answered } from './access-log.ts';
 import type { Directive } from './configuration.ts';
+import { DEFAULT_ROOT } from './default-root.ts';
 import type { VirtualServer, WebConfiguration } from './load.ts';
 import { errorPage, folderPage } from './pages.ts';
 import { passOn } from './proxy.ts';
@@ -14,7 +15,6 @@ import { capturedBy, findLocation, locationPattern, Scope, toRegExp } from './sc
 import { fillVariables, nginxVersion } from './variables.ts';
 
 const MAX_REDIRECTS = 10;
-const DEFAULT_ROOT = '/etc/nginx/html';
 /** `add_header` without `always` applies to these. */
 const GOOD = new Set([200, 201, 204, 206, 301, 302, 303, 304, 307, 308]);
 
