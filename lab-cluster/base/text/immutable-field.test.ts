@@ -19,3 +19,7 @@ test.each([
 ])('the advice for %s has the harm %s', (kind, harm) => {
   expect(recreationAdvice(kind).harm).toBe(harm);
 });
+
+test('the advice for a StatefulSet does not take for granted that its selector has changed', () => {
+  expect(recreationAdvice('StatefulSet').text).toMatch(/resize existing claims yourself\. If you change the selector/);
+});

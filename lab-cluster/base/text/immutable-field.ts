@@ -27,7 +27,7 @@ const WAYS_OUT: readonly (readonly [RegExp, Advice])[] = [
   [
     /^statefulsets?$/i,
     safe(
-      `${KEEP}, or delete it with --cascade=orphan and create it again. That keeps its claims as they are, and its pods must match the new selector`,
+      `${KEEP}, or delete it with --cascade=orphan and create it again. That keeps its pods and leaves its claims as they are, so resize existing claims yourself. If you change the selector, relabel the pods`,
     ),
   ],
   [

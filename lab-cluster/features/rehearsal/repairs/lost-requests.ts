@@ -71,9 +71,13 @@ function preStopSleep(workload: Workload, port: number, run: RehearsalRun): Repa
 
 /** The paths of the program are not known, so the probe only connects. */
 function readinessProbe(workload: Workload, port: number): RepairPlan {
-  const path = [...serverOf(workload, port).path, 'readinessProbe'];
-  return editing(workload.object, safe(`Set a readinessProbe on port ${port}`), [
-    { op: 'set', path, value: connectingProbe(port) },
+  const { container, path } = serverOf(workload, port);
+  const text =
+    container.readinessProbe === undefined
+      ? `Set a readinessProbe on port ${port}`
+      : `Replace the readinessProbe with one that connects to port ${port}`;
+  return editing(workload.object, safe(text), [
+    { op: 'set', path: [...path, 'readinessProbe'], value: connectingProbe(port) },
   ]);
 }
 

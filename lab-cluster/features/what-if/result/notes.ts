@@ -62,7 +62,7 @@ export function judgedNotes(assumed: readonly string[], others: readonly ResultN
   return assumed.map((text) => ({
     text,
     isAssumption: true,
-    ...(!isNamed && { brief: 'with assumptions: see Explain' }),
+    ...(!isNamed && { brief: 'with assumptions' }),
   }));
 }
 
