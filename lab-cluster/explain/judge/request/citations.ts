@@ -1,5 +1,6 @@
 // Cites the fields of manifests for the card of a failed request, without the values of Secrets.
 import type { ContainerPort } from '../../../api/core/pod/spec/container.ts';
+import { allContainers } from '../../../api/core/pod/spec/used-features.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service, ServicePort } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -76,9 +77,18 @@ export function variablesOf({ around }: Pick<FailedCall, 'around'>, pod: Pod | u
 /** For a path, a user or a database. Hides it if a Secret of either end has it, also as a part of a URL. */
 export function unlessSecret(call: FailedCall, name: string): string {
   const pods = [...sendersOf(call), call.receiver].filter((pod) => pod !== undefined);
-  const secrets = pods.flatMap((pod) => variablesOf(call, pod)).filter(({ isSecret }) => isSecret);
+  const variables = pods.flatMap((pod) => variablesOf(call, pod));
+  const secrets = variables.filter((variable) => variable.isSecret && !spellsOut(variable, name));
   if (name !== '' && secrets.some(({ text }) => text === name || text.split(/[^\w.-]+/).includes(name))) return HIDDEN;
   return brief(pods.reduce((rest, pod) => withoutSecretValues(rest, pod, call.source), name));
+}
+
+/** Whether the manifest has this user or database as plain text, in a URL that takes another part from a Secret. */
+function spellsOut({ pod, name }: Variable, part: string): boolean {
+  const entries = allContainers(pod.spec).flatMap(({ env = [] }) => env.filter((entry) => entry.name === name));
+  const hasPlainPart = (url = ''): boolean =>
+    /^[\w+]+:\/\/([^:@/]*)[^/]*(?:\/([^?]*))?/.exec(url)?.slice(1).includes(part) === true;
+  return entries.length > 0 && entries.every(({ value }) => hasPlainPart(value));
 }
 
 /**
