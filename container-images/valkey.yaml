@@ -26,6 +26,10 @@ conditions:
     log: "1:C {redis} # Fatal error, can't open config file '{path}': No such file or directory"
     cause: "the configuration file {path} is in no volume"
     repair: Correct the path, the mountPath or the key of the ConfigMap
+  - when: { fileHas: { "{1}": "\uFEFF*" } }
+    log: "Bad directive or wrong number of arguments"
+    cause: "{path} has a byte order mark, which the server takes for a part of a directive"
+    repair: Save the file as UTF-8 without a byte order mark
   - when: { option: ["--appendonly*"], noOption: ["no", "* no", "*.conf"], cannotWrite: "{data}" }
     log: "1:M {redis} # Can't open or create append-only dir appendonlydir: {reason}"
     cause: "with appendonly, the server must write to {path}, but {obstacle}"

@@ -117,6 +117,8 @@ export function faultyFile(line: string, failure: Failure): Reading | undefined 
       (mounted.volume.configMap ?? mounted.volume.secret)?.items?.find((item) => item.path === file)?.key ?? file;
     const place = { content, key, line: Number(number[1]) };
     if (!isNginxRefusal(line, failure)) return fileCauses.faultyLine(place);
+    if (line.includes('unknown directive "\ufeff'))
+      return { ...fileCauses.byteOrderMark(place), cause: 'config-invalid' };
     const isIncluded = line.includes('not allowed here') && path.includes('/conf.d/');
     return {
       ...(isIncluded ? fileCauses.notAllowedInConfD(place) : fileCauses.faultyLine(place)),

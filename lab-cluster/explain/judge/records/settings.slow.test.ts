@@ -21,7 +21,7 @@ const FILES = {
   usual:
     'appendonly yes\r\nmaxmemory 2mb\nmaxmemory-policy allkeys-lru\nsave ""\nsave 60 1\nbind * -::*\nrequirepass "a b"',
   daemon: '# a\ndaemonize yes',
-  colon: 'port: 6379',
+  threads: 'io-threads 2',
   proxy: 'server { gzip on; location / { client_max_body_size 1m; } }',
   site: 'server { gzip on; }',
   map: 'map $http_x_token $ok { default 0; auth_9fK2 1; } server { gzip on; }',
@@ -74,7 +74,7 @@ const CASES: readonly Case[] = [
   [mounting(REDIS, '/c', file('secretredis')), 'ignores the directive ***,'],
   [mounting(REDIS, '/c', file('usual'))],
   [mounting(REDIS, '/c', file('daemon')), 'ignores the directive daemonize,'],
-  [mounting(REDIS, '/c', file('colon')), 'ignores the directive port,'],
+  [mounting(REDIS, '/c', file('threads')), 'ignores the directive io-threads,'],
   [mounting('redis, command: [sh, -c, "exec redis-server /c/a.conf"]', '/c', file('daemon')), 'directive daemonize,'],
   [mounting(REDIS, '/c', FILLED), 'ignores the configuration in /c/a.conf,'],
   [mounting(REDIS, '/c', 'secret: {secretName: login}}]'), 'redis ignores the configuration in /c/a.conf, and kubelab'],
@@ -109,7 +109,7 @@ beforeAll(() => {
       object('ConfigMap', name, `data: {a.conf: ${JSON.stringify(text)}}`),
     ),
     object('ConfigMap', 'variables', 'data: {MARIADB_ROOT_PASSWORD: x, MARIADB_ROOT_HOST: localhost}'),
-    object('Secret', 'login', 'stringData: {a.conf: "greenpear 7"}'),
+    object('Secret', 'login', 'stringData: {a.conf: "masteruser greenpear"}'),
     object('Secret', 'words', 'stringData: {nginx: proxy_read_timeout, redis: bluequince}'),
     object('Service', 'rabbitmq', 'spec: {ports: [{port: 5672}]}'),
   );

@@ -124,6 +124,10 @@ export const fileCauses = defineCauses({
     const because = `the program fails at ${placeText(place)}`;
     return { because, headline: because, next: safe(`Correct ${placeText(place)}, then restart the pod`) };
   },
+  byteOrderMark: (place: FileLine) => ({
+    because: `${placeText(place)} begins with a byte order mark, which nginx takes for a part of a directive`,
+    next: safe('Save the file as UTF-8 without a byte order mark, then restart the pod'),
+  }),
   notAllowedInConfD: (place: FileLine) => ({
     because: `nginx includes the files of conf.d inside its http block, where ${placeText(place)} is not allowed`,
     next: safe('Keep only server blocks in this file, or mount it as /etc/nginx/nginx.conf with subPath'),

@@ -1,6 +1,6 @@
 // Reads the directives of a Redis server from its file and its options, and checks their values. The messages are those
 // of Redis 7.4.
-// Simplified: it accepts any name that is not listed here, because each release and module adds some.
+// Simplified: it accepts any value for a name that is not listed here.
 import type { Bytes } from '../../program.ts';
 
 export interface Directive {
@@ -15,6 +15,7 @@ export interface Directive {
 
 type Check = (values: readonly Bytes[]) => string | undefined;
 
+export const BAD_DIRECTIVE = 'Bad directive or wrong number of arguments';
 const WRONG_COUNT = 'wrong number of arguments';
 const MAX_INT = 2 ** 31 - 1;
 
@@ -93,7 +94,7 @@ export function directivesOf(file: Bytes, options: readonly Bytes[]): readonly D
 
 /** Why the server refuses a directive. */
 export function problemOf({ name, values }: Pick<Directive, 'name' | 'values'>): string | undefined {
-  return name.includes('=') ? 'Bad directive or wrong number of arguments' : CHECKS.get(name)?.(values);
+  return name.includes('=') ? BAD_DIRECTIVE : CHECKS.get(name)?.(values);
 }
 
 /** The server checks these, but what they do has no counterpart here. */

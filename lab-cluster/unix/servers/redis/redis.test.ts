@@ -174,3 +174,37 @@ test('the server accepts the usual ways to write a value, and CONFIG SET refuses
   const { stdout } = runCommand(['sh', '-c', `redis-server ${options} & sleep 0.1; ${asked}`], { tools: servers });
   expect(stdout).toMatch(/^maxmemory\n1073741824\nERR CONFIG SET failed .* argument must be a memory value\n/);
 });
+
+function started(file: string, version: string | undefined, options = ''): string {
+  const script = `redis-server /r.conf ${options} 2>&1 & sleep 0.1; redis-cli PING 2>/dev/null`;
+  const environment = version === undefined ? {} : { REDIS_VERSION: version };
+  const { stdout } = runCommand(['sh', '-c', script], { tools: servers, files: { '/r.conf': file }, environment });
+  return stdout.trim().split('\n').at(-1) ?? '';
+}
+
+const BAD_DIRECTIVE = 'Bad directive or wrong number of arguments';
+const UNRESOLVED = '# Module Configuration detected without loadmodule directive or no ApplyConfig call: aborting';
+
+test.each([
+  ['dir /var/lib/redis', '7.4.7', 'No such file or directory'],
+  ['dir /r.conf', '7.4.7', 'Not a directory'],
+  ['dir /tmp\nappendonly yes', '7.4.7', 'PONG'],
+  ['dir /var/lib/redis', undefined, 'PONG'],
+  ['dir /bitnami/redis/data', '7.4.7', 'PONG'],
+  ['maxmemroy 1mb', '7.4.7', BAD_DIRECTIVE],
+  ['maxmemroy 1mb', '8.10.1', UNRESOLVED],
+  ['maxmemroy', '8.8.0', BAD_DIRECTIVE],
+  ['port: 6379', '7.4.7', BAD_DIRECTIVE],
+  ['\xef\xbb\xbfport 6379', '7.4.7', BAD_DIRECTIVE],
+  ['\xef\xbb\xbf# cache', '8.8.0', UNRESOLVED],
+  ['some-new-feature yes', '8.8.0', UNRESOLVED],
+  ['some-new-feature yes', '8.10.1', 'PONG'],
+  ['loadmodule /a.so\nsome-new-feature yes', '8.8.0', 'PONG'],
+  ['io-threads 2\nslave-read-only yes\nrename-command KEYS ""\nsearch-timeout 5\njson.max-depth 9', '8.8.0', 'PONG'],
+])('with the file %j, release %s ends with %s', (file, version, lastLine) => {
+  expect(started(file, version)).toBe(lastLine);
+});
+
+test('the server refuses to start if the folder of --dir is missing', () => {
+  expect(started('', '7.4.7', '--dir /var/lib/redis')).toBe('No such file or directory');
+});

@@ -11,8 +11,8 @@ import { defineServer } from '../../tool.ts';
 import { refusedLogin } from '../database-faults.ts';
 import { Channels } from './channels.ts';
 import { keyCommand, runKeyCommand } from './commands.ts';
-import { problemOf } from './directives.ts';
 import { encodeReply, OK, type Reply, RespReader } from './protocol.ts';
+import { refusalOf } from './refusals.ts';
 import { SavedKeys } from './saved-keys.ts';
 import { RedisSettings } from './settings.ts';
 import { encodingOf, memoryOf, RedisStore } from './store.ts';
@@ -32,10 +32,14 @@ export const redis = defineServer({
       return 0;
     }
     const settings = new RedisSettings(process);
-    if (settings.refused !== undefined) {
-      const { line, text } = settings.refused;
-      const head = `\n*** FATAL CONFIG FILE ERROR (Redis ${versionOf(process)}) ***\nReading the configuration file, at line ${line}`;
-      yield* process.complain(`${head}\n>>> '${text}'\n${problemOf(settings.refused)}\n`);
+    const refusal = refusalOf(process, settings, versionOf(process));
+    if (settings.file !== undefined) {
+      const { path, unread } = settings.file;
+      // The ignored directives could not have prevented a refusal.
+      process.record({ type: 'directives', file: path, names: unread && refusal !== undefined ? [] : unread });
+    }
+    if (refusal !== undefined) {
+      yield* process.complain(refusal);
       return 1;
     }
     const server = new RedisServer(process, settings);

@@ -46,8 +46,9 @@ export class RedisSettings {
   /** The host and port of each `sentinel monitor`, by its name. */
   readonly monitored = new Map<Bytes, readonly Bytes[]>();
 
-  /** The first directive with a wrong value. The server does not start with one. */
-  readonly refused: Directive | undefined;
+  readonly directives: readonly Directive[];
+  /** The configuration file, with the names that the simulation ignores, if it could read the file. */
+  readonly file: { readonly path: Bytes; readonly unread: readonly string[] | undefined } | undefined;
 
   /** The configuration file, then the options: `redis-server /etc/redis.conf --port 7000`. */
   constructor(process: Process) {
@@ -58,11 +59,9 @@ export class RedisSettings {
     this.#values.set('dir', folder);
     const [first = ''] = argv.slice(1);
     const file = first.startsWith('-') || first === '' ? undefined : files.readFile(first);
-    if (file !== undefined)
-      process.record({ type: 'directives', file: first, names: file.ok ? unreadDirectives(file.value) : undefined });
-    const directives = directivesOf(file?.ok === true ? file.value : '', argv.slice(1));
-    this.refused = directives.find((directive) => problemOf(directive) !== undefined);
-    this.#read(directives);
+    this.file = file && { path: first, unread: file.ok ? unreadDirectives(file.value) : undefined };
+    this.directives = directivesOf(file?.ok === true ? file.value : '', argv.slice(1));
+    this.#read(this.directives);
   }
 
   get(name: string): Bytes {

@@ -226,7 +226,9 @@ class Trial {
     return this.#at(template, (path, mount) => {
       const own = this.#facts.isAfterScript ? undefined : (this.#image.files[path] ?? '');
       const lines = (mount === undefined ? own : mount.read(path))?.split('\n');
-      return lines?.some((line) => matchesAny(line.replace(/#.*/, '').trim().replace(/\s+/g, ' '), pattern.split('|')));
+      // A byte order mark is no space to these programs, although it is one to `trim`.
+      const wordsOf = (line: string): readonly string[] => line.replace(/#.*/, '').match(/[\S\ufeff]+/g) ?? [];
+      return lines?.some((line) => matchesAny(wordsOf(line).join(' '), pattern.split('|')));
     });
   }
 }
