@@ -34,7 +34,7 @@ describe('the result and the state of a workload', () =>
     Job j: status: {conditions: [Failed True]} => not-judged: failed, failed
     Job j: status: {conditions: [Complete True]} => works: completed, completed
     Job j: spec: {suspend: true}, status: {conditions: [Suspended True]} => assumed: off, suspended
-    CronJob c: spec: {schedule: "@daily", suspend: true}, status: {lastSuccessfulTime: 2026-01-01T00:00:00Z} => works: scheduled, scheduled`,
+    CronJob c: spec: {schedule: "@daily", suspend: true}, status: {lastSuccessfulTime: 2026-01-01T00:00:00Z} => assumed: scheduled, scheduled`,
     (line) => {
       const { object, why } = judged(line);
       return `${workloadResult(object, why, PLAIN)}: ${workloadState(object)}, ${stateText(object)}`;
