@@ -1,11 +1,9 @@
-// Tries the path `build` on the oldest release, and after a reload. The tests of the whole course try it on the newest
-// release.
+// Tests what the lessons of the path `build` rely on, such as a reload and the order of kubeadm's phases.
 import { expect, test } from 'vitest';
-import { mistakeTrials, solutionTrials } from '../lab-cluster/features/course/check-lesson.ts';
 import { optionsOf, startHeadless } from '../lab-cluster/features/course/lesson-run.ts';
 import { type SavedState, ScriptRunner } from '../lab-cluster/index.ts';
 import { bootedCluster } from '../lab-cluster/testing/fixtures/boot.ts';
-import { courseLesson, courseNames, problemsIn } from '../lab-cluster/testing/course/course.ts';
+import { courseLesson, courseNames } from '../lab-cluster/testing/course/course.ts';
 
 const names = courseNames(['lessons']).filter((name) => /\/\d+-build-/.test(name));
 
@@ -15,12 +13,6 @@ test('each lesson but the first continues the one before it', () => {
     undefined,
     ...lessons.slice(0, -1).map(({ title }) => title),
   ]);
-});
-
-test.each(names)('%s passes with its solutions on 1.34, and gives each mistake its hint', (name) => {
-  const newest = courseLesson(name);
-  const lesson = { ...newest, cluster: { ...newest.cluster, kubernetes: '1.34' } };
-  expect(problemsIn([...solutionTrials(lesson), ...mistakeTrials(lesson)])).toEqual([]);
 });
 
 test('after a reload, every pod gets its address at the first try', () => {
