@@ -68,6 +68,13 @@ test('blames the container behind a proxy in the same pod', async () => {
   ]);
 });
 
+test('advises to replace a readiness probe that passes too early, and not to add one', async () => {
+  const { weak } = weakApplication('probe-that-always-passes');
+  const report = JSON.stringify(await reportOf(weak, { only: ['rollout'] }));
+  expect(report).toContain('Replace the readinessProbe with one that connects to port');
+  expect(report).not.toContain('Set a readinessProbe');
+});
+
 test('reports its progress, and can be cancelled between runs', async () => {
   const seen: Progress[] = [];
   const result = await rehearse({ sources: [{ path: 'app.yaml', text: plain.weak }] }, (progress) =>
