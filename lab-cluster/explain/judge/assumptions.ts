@@ -6,12 +6,13 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import { controllerOf, type KubeObject } from '../../api/shared/object/object.ts';
 import { releaseOfVersion } from '../../api/shared/releases/release.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
+import { toByteArray } from '../../base/text/byte-text.ts';
+import { decodeUtf8 } from '../../base/text/utf8.ts';
 import { servicesBehind } from '../../manifests/application/assumptions/assumed-backends.ts';
 import { assumedFacts, distinctAssumptions } from '../../manifests/application/assumptions/wording/define.ts';
 import { programAssumptions } from '../../manifests/application/assumptions/wording/programs.ts';
 import type { Assumption } from '../../manifests/application/model-types.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
-import { toText } from '../../unix/bytes.ts';
 import { withDistinctKind } from '../view-model/namesake.ts';
 import { mistakeIdentityOf } from './cause.ts';
 import { unprovenRestart } from './facts/pods/pod-restarted.ts';
@@ -156,7 +157,7 @@ function ofContainers(pod: Pod, source: WhySource): readonly Assumed[] {
     .map(({ name, gaps }) => ({
       name,
       isPlaceholder: gaps.some(({ type }) => type === 'placeholder'),
-      limits: gaps.flatMap((gap) => (gap.type === 'feature' ? [toText(gap.text)] : [])),
+      limits: gaps.flatMap((gap) => (gap.type === 'feature' ? [decodeUtf8(toByteArray(gap.text))] : [])),
     }));
   return [...present, ...removed].flatMap(({ name, isPlaceholder, limits: [line] }): readonly Assumed[] => {
     if (unknown.some((assumption) => containerOf(assumption) === name)) return [];
