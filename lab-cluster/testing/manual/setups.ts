@@ -22,6 +22,7 @@ export interface PageSetup {
 export const NOT_RUN: readonly { readonly begins: string; readonly reason: string }[] = [
   { begins: 'npm ', reason: 'a script of this repository, which is a phase of the tests or needs other programs' },
   { begins: 'KUBELAB_', reason: 'the same, with a seed or a number of cases' },
+  { begins: 'npx playwright', reason: 'runs the tests in a browser, or shows their trace' },
   { begins: 'node webview/dev/', reason: 'needs a browser, and only saves screenshots' },
   {
     begins: 'KUBEBUILDER_ASSETS=',
