@@ -55,6 +55,17 @@ const lateRegexEngine = {
   },
 };
 
+/** bcryptjs imports Node's crypto only to make a salt. We pass our own, and helm must also load in a browser. */
+const bcryptWithoutNode = {
+  name: 'bcrypt-without-node',
+  setup(build) {
+    build.onResolve({ filter: /^crypto$/ }, ({ importer }) =>
+      /[\\/]bcryptjs[\\/]/.test(importer) ? { path: 'crypto', namespace: 'left-out' } : undefined,
+    );
+    build.onLoad({ filter: /./, namespace: 'left-out' }, () => ({ contents: 'export default undefined;' }));
+  },
+};
+
 /** esbuild leaves a style sheet as it is if the code imports it as text. */
 const compactStyles = {
   name: 'compact-styles',
@@ -91,6 +102,7 @@ export function esbuildOptions({ entry, file, options }, { isDev, commit }) {
     ...options,
     plugins: [
       latePackages,
+      bcryptWithoutNode,
       ...(options.plugins ?? usual),
       compactStyles,
       ...(LARGE_PROGRAMS.includes(file) ? [] : [narrowIndex(path.join(root, 'lab-cluster/index.ts'))]),

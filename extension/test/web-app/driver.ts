@@ -21,6 +21,9 @@ const BASE = '/school/course/';
 /** It only ends steps that would never finish. */
 export const TIMEOUT_MS = Number(process.env['KUBELAB_PAGE_TIMEOUT_MS'] ?? 120_000);
 
+/** Playwright's trace adds a script to every frame, also to those that allow none. */
+const TRACE_NOISE = "Blocked script execution in 'about:srcdoc'";
+
 export interface Site {
   readonly url: string;
   readonly singleFileUrl: string;
@@ -90,7 +93,9 @@ export class PageTab {
     this.pane = page.locator('.editor-pane');
     this.editor = page.locator('.cm-content:visible');
     page.on('pageerror', (error) => this.errors.push(error.stack || error.message));
-    page.on('console', (message) => message.type() === 'error' && this.errors.push(message.text()));
+    page.on('console', (message) => {
+      if (message.type() === 'error' && !message.text().startsWith(TRACE_NOISE)) this.errors.push(message.text());
+    });
   }
 
   static async open(profile: BrowserContext, url: string): Promise<PageTab> {
