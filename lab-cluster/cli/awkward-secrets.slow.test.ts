@@ -6,6 +6,7 @@ import { ScriptRunner } from '../features/computer/script-runner.ts';
 import { flowManifest, flowService, flowWorkload } from '../manifests/project/needs/testing.ts';
 import { bootedCluster } from '../testing/fixtures/boot.ts';
 import { enter, kubelab } from '../testing/fixtures/command-in-git.ts';
+import { sliceOf } from '../testing/slice.ts';
 
 /** No report has this word by chance. */
 const RARE = 'quokka';
@@ -81,13 +82,16 @@ describe('a log line with a value', () => {
   let expected: Promise<readonly string[]> | undefined;
   let expectedAnswers: Promise<string> | undefined;
 
-  test.each(VALUES)('reads the same in each format of try, try --from and test: %s', async (_, value) => {
-    const usual = await (expected ??= reportsOf(RARE, PRINTS, COMMANDS));
-    for (const report of usual) expect(report.replaceAll(/\s+/g, ' ')).toMatch(/exit code 1.*rejected `?\*{3}/);
-    expect(await reportsOf(value, PRINTS, COMMANDS)).toEqual(usual);
-  });
+  test.each(sliceOf('values in reports', VALUES, 5))(
+    'reads the same in each format of try, try --from and test: %s',
+    async (_, value) => {
+      const usual = await (expected ??= reportsOf(RARE, PRINTS, COMMANDS));
+      for (const report of usual) expect(report.replaceAll(/\s+/g, ' ')).toMatch(/exit code 1.*rejected `?\*{3}/);
+      expect(await reportsOf(value, PRINTS, COMMANDS)).toEqual(usual);
+    },
+  );
 
-  test.each(VALUES)('reads the same in why and what-if: %s', async (_, value) => {
+  test.each(sliceOf('values in answers', VALUES))('reads the same in why and what-if: %s', async (_, value) => {
     const usual = await (expectedAnswers ??= answersOf(RARE, PRINTS));
     expect(usual).toContain('ended with exit code 1. The last thing it printed was “rejected ***”');
     expect(await answersOf(value, PRINTS)).toBe(usual);

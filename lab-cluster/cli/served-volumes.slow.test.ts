@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { FILLS, MIB, podWithClaim } from '../testing/fixtures/large-volume.ts';
 import { endServe, startServe } from '../testing/fixtures/serve-process.ts';
 import { requireFreshBuild } from '../testing/fresh-build.ts';
+import { sliceOf } from '../testing/slice.ts';
 
 const COMMAND = path.join(import.meta.dirname, '../../dist/serve/kubelab.cjs');
 const SLOW = { timeout: 600_000 };
@@ -53,7 +54,7 @@ async function serve(...flags: readonly string[]) {
 
 const newDirectory = (): readonly string[] => ['--nodes', '1', '--data', mkdtempSync(path.join(root, 'data-'))];
 
-test.each(Object.entries(FILLS))(
+test.each(sliceOf('served volumes', Object.entries(FILLS), 2))(
   '%s survive kill -9, a restart and a session file, and are saved once',
   SLOW,
   async (_, fill) => {

@@ -9,6 +9,7 @@ import { useBrowserStorage } from '../testing/browser-storage.ts';
 import { claimContents, createScript, FILLS, MIB, podWithClaim } from '../testing/fixtures/large-volume.ts';
 import { stoppedPlatform } from '../testing/sessions/direct-lab.ts';
 import { TypedLab } from '../testing/sessions/typed-lab.ts';
+import { sliceOf } from '../testing/slice.ts';
 import { holdFolder } from './browser/held-folder.ts';
 import { Keeper } from './keeper.ts';
 import { openSavedFolder } from './node/disk/saved-folder.ts';
@@ -98,7 +99,7 @@ describe.each([
   ["the editor's folder", editorFolder],
   ["the browser's IndexedDB", indexedDatabase],
 ])('in %s', (_, createStorage) => {
-  test.each(Object.entries(FILLS))(
+  test.each(sliceOf('stored volumes', Object.entries(FILLS), 2))(
     '%s and a bookmark survive a crash and a restart, and are saved once',
     SLOW,
     async (_name, fill) => {
@@ -191,37 +192,40 @@ describe("the editor's folder with a few megabytes", () => {
   });
 });
 
-describe.each(Object.entries(FILLS))('a cluster with %s and no log of inputs', (_, fill) => {
-  let lab: TypedLab;
-  beforeAll(async () => {
-    lab = await TypedLab.start({ workers: 1, historyMegabytes: 0 });
-    lab.type(`${createScript(podWithClaim('a'))}; kubectl exec a -- sh -c '${fill}'`);
-    await lab.call('addBookmark', { name: 'before the note' });
-    lab.type("kubectl exec a -- sh -c 'echo kept > /data/note'");
-  }, SLOW.timeout);
+describe.each(sliceOf('volumes in sessions', Object.entries(FILLS), 2))(
+  'a cluster with %s and no log of inputs',
+  (_, fill) => {
+    let lab: TypedLab;
+    beforeAll(async () => {
+      lab = await TypedLab.start({ workers: 1, historyMegabytes: 0 });
+      lab.type(`${createScript(podWithClaim('a'))}; kubectl exec a -- sh -c '${fill}'`);
+      await lab.call('addBookmark', { name: 'before the note' });
+      lab.type("kubectl exec a -- sh -c 'echo kept > /data/note'");
+    }, SLOW.timeout);
 
-  test('comes back from a session file, which holds the files once for all its bookmarks', SLOW, async () => {
-    const file = path.join(root, 'session.kubelab');
-    const session = await lab.call('saveSessionFile', null);
-    expect([session.leftOut, (await writeSessionFile(file, session.text)) < 105 * MIB]).toEqual([undefined, true]);
-    const other = await TypedLab.start({ workers: 1 });
-    const { missing } = await other.call('openSessionFile', { text: await readSessionFile(file) });
-    expect([missing, claimContents(other.cluster.save())]).toEqual([[], claimContents(lab.cluster.save())]);
-    await other.call('goToBookmark', { id: other.bookmarks.find(({ name }) => name === 'before the note')?.id ?? 0 });
-    const paths = (state: SavedState | undefined) =>
-      Object.values(state?.volumes ?? {}).flatMap((files) => files.map(([name]) => name));
-    expect([claimContents(other.cluster.save()).mib, paths(other.cluster.save()).includes('/note')]).toEqual([
-      100,
-      false,
-    ]);
-  });
+    test('comes back from a session file, which holds the files once for all its bookmarks', SLOW, async () => {
+      const file = path.join(root, 'session.kubelab');
+      const session = await lab.call('saveSessionFile', null);
+      expect([session.leftOut, (await writeSessionFile(file, session.text)) < 105 * MIB]).toEqual([undefined, true]);
+      const other = await TypedLab.start({ workers: 1 });
+      const { missing } = await other.call('openSessionFile', { text: await readSessionFile(file) });
+      expect([missing, claimContents(other.cluster.save())]).toEqual([[], claimContents(lab.cluster.save())]);
+      await other.call('goToBookmark', { id: other.bookmarks.find(({ name }) => name === 'before the note')?.id ?? 0 });
+      const paths = (state: SavedState | undefined) =>
+        Object.values(state?.volumes ?? {}).flatMap((files) => files.map(([name]) => name));
+      expect([claimContents(other.cluster.save()).mib, paths(other.cluster.save()).includes('/note')]).toEqual([
+        100,
+        false,
+      ]);
+    });
 
-  test('says that it is too large for a link', async () => {
-    await expect(lab.call('makeLink', { files: {}, commands: [] })).rejects.toThrow(
-      /the largest is disk\/pvc-\S+ with 10\d MiB\. That is too much for a link, so save a session file/,
-    );
-  });
-});
+    test('says that it is too large for a link', async () => {
+      await expect(lab.call('makeLink', { files: {}, commands: [] })).rejects.toThrow(
+        /the largest is disk\/pvc-\S+ with 10\d MiB\. That is too much for a link, so save a session file/,
+      );
+    });
+  },
+);
 
 test('several disks that together exceed a session file are refused with the largest one named', SLOW, async () => {
   const lab = await TypedLab.start({ workers: 1 });

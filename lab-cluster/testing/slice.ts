@@ -1,4 +1,4 @@
-// Samples generated inputs and combinations, never written cases. KUBELAB_SEED changes the choice.
+// Samples generated inputs, combinations and the repeats of one check. KUBELAB_SEED changes the choice.
 import { sampleSeed } from '../../scripts/lib/sample-seed.mjs';
 import { createRng } from '../base/sim/rng.ts';
 import type { Rng } from '../base/sim/sim.ts';

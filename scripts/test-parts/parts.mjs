@@ -17,6 +17,17 @@ const WEB_SHARING = ['web-app/share/', 'web-app/loader/', 'web-app/homework', 'h
 const WEB_OTHERS = [...WEB_JOURNEY, ...WEB_STORAGE, ...WEB_SHARING];
 const JUDGE = ['testing/verdicts/'];
 const COURSE = ['features/course/', 'features/exam/', 'testing/answers/'];
+/** Each repeats one check for many lessons, answers or values. `.ci/run` takes a sample of those. */
+const REPEATS = [
+  'features/course/mistakes',
+  'features/course/milestone/answers.slow',
+  'features/exam/tasks/exam-tasks',
+  'features/rehearsal/rehearse.slow',
+  'testing/answers/answers',
+  'cli/awkward-secrets',
+  'cli/served-volumes',
+  'host/large-volumes',
+];
 
 const unit = (kind, paths = [], except = []) =>
   ['test-parts/unit.mjs', ...paths, `--${kind}`, '--slice', ...except.map((path) => `--except=${path}`)].join(' ');
@@ -63,6 +74,7 @@ export const PARTS = [
   part('soak', 'test:all', [], 'sweeps/soak.mjs --slice'),
   part('updates', 'test:all', [], 'sweeps/updates.mjs --slice'),
   part('hand-ins', 'test:all', [], 'sweeps/hand-ins.mjs --slice'),
+  part('repeats', 'test:all', ['build'], ['test-parts/unit.mjs', ...REPEATS].join(' ')),
   part('judge-sweeps', 'test:all', [], unit('sweep', JUDGE)),
   part('sweeps', 'test:all', ['build'], unit('sweep', [], JUDGE)),
 

@@ -1,4 +1,5 @@
 // Tests that the table of parts leaves no test out.
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readChoice, testFiles } from '../lib/test-files.mjs';
 import { listFiles } from '../tidy/sources.ts';
@@ -16,8 +17,15 @@ const filesOf = (parts: readonly Part[]): readonly string[] =>
     )
     .sort();
 
-test('each test file belongs to exactly one part, except the rules that check runs', () => {
-  expect(filesOf(PARTS)).toEqual(testFiles([], ['quick', 'slow', 'sweep', 'browser']));
+test('each test file belongs to exactly one part, except the rules that check runs and the repeats', () => {
+  const parts = PARTS.filter(({ name }) => name !== 'repeats');
+  expect(filesOf(parts)).toEqual(testFiles([], ['quick', 'slow', 'sweep', 'browser']));
+});
+
+test('the part `repeats` runs whole files of which .ci/run takes a sample', () => {
+  const repeats = PARTS.filter(({ name }) => name === 'repeats');
+  const isSampled = (file: string): boolean => readFileSync(file, 'utf8').includes('sliceOf(');
+  expect(filesOf(repeats).filter(isSampled)).toHaveLength(argumentsOf('test-parts/unit.mjs', repeats).flat().length);
 });
 
 test('.ci/run always runs all written cases', () => {

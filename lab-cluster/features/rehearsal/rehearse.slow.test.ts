@@ -6,17 +6,21 @@ import { createCluster } from '../../cluster/create-cluster.ts';
 import { replay } from '../../cluster/time/replay.ts';
 import { inputIn } from '../../cluster/time/session-format.ts';
 import { reportOf, weakApplication, weaknessNames } from '../../testing/rehearsals/weak-applications.ts';
+import { sliceOf } from '../../testing/slice.ts';
 import type { Finding, Progress } from './rehearsal-types.ts';
 import { rehearse } from './rehearse.ts';
 
 const plain = weakApplication('no-prestop');
 
-test.each(weaknessNames())('finds the cause and the line of %s, and passes its twin', async (name) => {
-  const { weak, twin, from, scenario, cause, line } = weakApplication(name);
-  const request = { from, only: [scenario] };
-  expect((await reportOf(weak, request)).findings).toMatchObject([{ cause, place: { line } }]);
-  expect((await reportOf(twin, request)).outcome).toBe('passed');
-});
+test.each(sliceOf('weaknesses', weaknessNames()))(
+  'finds the cause and the line of %s, and passes its twin',
+  async (name) => {
+    const { weak, twin, from, scenario, cause, line } = weakApplication(name);
+    const request = { from, only: [scenario] };
+    expect((await reportOf(weak, request)).findings).toMatchObject([{ cause, place: { line } }]);
+    expect((await reportOf(twin, request)).outcome).toBe('passed');
+  },
+);
 
 test('a finding replays to its failed request, and its repair makes the file pass', async () => {
   const { findings } = await reportOf(plain.weak, { only: ['rollout'] });

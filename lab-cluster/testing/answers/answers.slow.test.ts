@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { COURSE_FOLDER } from '../course/course.ts';
+import { sliceOf } from '../slice.ts';
 import { type Exercise, exercisesOf, stepsIn } from './exercises.ts';
 import { mutantsOf } from './mutants.ts';
 import { missesOf, tryAnswers, tryKeptAnswers } from './try-answers.ts';
@@ -31,7 +32,7 @@ test('each exam task and drill has a second right answer, and each harmless muta
   expect(problems).toEqual([]);
 });
 
-test.each(answered)('%s accepts its right answers, and refuses its wrong ones', (step) => {
+test.each(sliceOf('kept answers', answered, 6))('%s accepts its right answers, and refuses its wrong ones', (step) => {
   const findings = exercisesOf(COURSE_FOLDER, step).flatMap((exercise) => [...tryKeptAnswers(exercise)]);
   expect(findings.flatMap(({ name, problem }) => (problem === undefined ? [] : [`${name} ${problem}`]))).toEqual([]);
 });

@@ -3,8 +3,9 @@
 import { expect, test } from 'vitest';
 import { cafeAnswers } from '../../../testing/course/cafe-answers.ts';
 import { failuresOf } from '../../../testing/course/cafe.ts';
+import { sliceOf } from '../../../testing/slice.ts';
 
-test.each(cafeAnswers)('milestone $milestone judges $name', (answer) => {
+test.each(sliceOf('own answers of the café', cafeAnswers, 4))('milestone $milestone judges $name', (answer) => {
   const texts = failuresOf(answer, 'own').map(({ text }) => text);
   expect(texts).toEqual(
     answer.says === undefined ? [] : expect.arrayContaining([expect.stringContaining(answer.says)]),

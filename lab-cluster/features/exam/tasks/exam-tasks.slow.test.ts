@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { COURSE_FOLDER, courseNames } from '../../../testing/course/course.ts';
 import { problemsOfTask, samplesIn, taskFilesIn } from '../../../testing/exam/exam-tasks.ts';
 import { smallTasks } from '../../../testing/exam/small-tasks.ts';
-import { sampleRng } from '../../../testing/slice.ts';
+import { sampleRng, sliceOf } from '../../../testing/slice.ts';
 import { curricula, domainOf, EXAM_NAMES } from '../curricula.ts';
 import { drawExam, type TaskEntry } from '../draw.ts';
 import { MIN_NEW_SEED } from '../sitting.ts';
@@ -29,7 +29,7 @@ test('every task can be read, and names a lesson of the course', () => {
   expect(problems).toEqual([]);
 });
 
-test.each(files)('%s passes with its solution, and not without it', (name, text) => {
+test.each(sliceOf('exam tasks', files, 2))('%s passes with its solution, and not without it', (name, text) => {
   const seed = 1 + sampleRng(name).below(20);
   expect(problemsOfTask(name, text, seed, { samples, triesCheats: false }), `seed ${seed}`).toEqual([]);
 });
