@@ -3,6 +3,7 @@
 import { vscode } from './vscode.ts';
 import { host } from '#host';
 import { shippedPath } from './host/places.ts';
+import { Secrecy } from './activity/secrecy.ts';
 import type { App } from './app.ts';
 import type { Command } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
@@ -74,7 +75,7 @@ const HOST_BUNDLE = 'dist/host/node.cjs';
 
 export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCourse, arrangement?: Arrangement): App {
   const { cluster, editor, files, log } = createCoreServices(extension, () => app, arrangement);
-  const { lab, keeper, starter, mapper, store, addresses } = cluster;
+  const { lab, secrecy, keeper, starter, mapper, store, addresses } = cluster;
   const { kubernetes, reader, manifests, refusals, documents, liveFiles, diffs, columns, clusterView } = editor;
   const ensureCluster = (): Promise<boolean> => starter.ensure();
   const terminals = new Terminals({
@@ -86,8 +87,8 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     confirm: (question) => app.confirm(question),
   });
   const sources = new SourceLoader(() => app);
-  const verdicts = new ClusterVerdicts(lab, clusterView);
-  const rejections = new Rejections(lab, clusterView, { columns, showLog: () => log.show() });
+  const verdicts = new ClusterVerdicts(lab, secrecy);
+  const rejections = new Rejections(lab, clusterView, { columns, secrecy, showLog: () => log.show() });
   const results = new FolderResults({ lab, store, clusterView, columns, sources });
   const applying = {
     rejections,
@@ -182,7 +183,8 @@ function createCoreServices(extension: vscode.ExtensionContext, app: () => App, 
   const addresses = new ServiceAddresses(lab, () => host.hasPorts && vscode.workspace.isTrusted);
   const untilBack = (): Promise<void> => clusterIsBack;
   const documents = new ObjectDocuments({ api, store, reader, lab, columns, addresses, kubernetes, untilBack });
-  const clusterView = new ClusterView({ extension, lab, documents, columns, addresses, reader, manifests });
+  const secrecy = new Secrecy();
+  const clusterView = new ClusterView({ extension, lab, secrecy, documents, columns, addresses, reader, manifests });
   const seenVersions = new SeenVersions(extension.workspaceState);
   const liveFiles = new LiveFiles({
     api,
@@ -199,7 +201,7 @@ function createCoreServices(extension: vscode.ExtensionContext, app: () => App, 
   const continueLesson = (noted: unknown): Promise<void> => app().course.load().continue(noted);
   const starter = createClusterStarter({ lab, keeper, kubernetes, log: (line) => log.append(line), continueLesson });
   const clusterIsBack: Promise<void> = untilClusterIsBack(starter.continued, lab, store);
-  const cluster = { lab, keeper, starter, api, mapper, store, addresses, clusterIsBack };
+  const cluster = { lab, secrecy, keeper, starter, api, mapper, store, addresses, clusterIsBack };
   const editor = { kubernetes, reader, manifests, refusals, documents, liveFiles, diffs, columns, clusterView };
   return { cluster, editor, files, log };
 }
@@ -213,6 +215,7 @@ function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonl
     namespaces: app.namespaces,
     store,
     picture: clusterView,
+    secrecy: app.secrecy,
     notes,
     addresses,
     verdicts,

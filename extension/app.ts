@@ -3,6 +3,7 @@
 import type * as vscode from 'vscode';
 import type { KubeApi } from '../lab-cluster/clients/kubectl/kube-api.ts';
 import type { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
+import type { Secrecy } from './activity/secrecy.ts';
 import type { ListedCommand } from './commands/palette/picker-place.ts';
 import type { DebugSupport } from './debug/debug-support.ts';
 import type { Leftovers } from './editor/lenses/leftovers.ts';
@@ -50,6 +51,8 @@ export interface App {
   /** The commands that this host has registered. */
   readonly commands: ListedCommand<App>[];
   readonly lab: LabClient;
+  /** What a drill, an exam or an open question hides. */
+  readonly secrecy: Secrecy;
   readonly keeper: ClusterKeeper;
   readonly starter: ClusterStarter;
   readonly api: KubeApi;

@@ -49,7 +49,7 @@ class AppPanel {
   #starts = 0;
 
   constructor(app: App, entrance: Entrance) {
-    const { extension, lab, clusterView } = app;
+    const { extension, lab, clusterView, secrecy } = app;
     this.#app = app;
     this.#entrance = entrance;
     this.#panel = new PagePanel(extension.extensionUri, {
@@ -65,7 +65,7 @@ class AppPanel {
     extension.subscriptions.push(
       this.#panel,
       lab.onState(() => this.#postSurroundings()),
-      clusterView.onHidesCauses(() => this.#postSurroundings()),
+      secrecy.onChange(() => this.#postSurroundings()),
       // The tab would cover the picture or the file that the task speaks of.
       clusterView.onOtherTask(() => this.#panel.dispose()),
       // A mock exam allows no such help.
@@ -90,11 +90,11 @@ class AppPanel {
 
   #postSurroundings(): void {
     if (!this.#panel.hasLoaded) return;
-    const { lab, clusterView, keeper } = this.#app;
+    const { lab, secrecy, keeper } = this.#app;
     const activity = lab.state?.paused === true ? 'paused' : 'running';
     const surroundings: Surroundings = {
       cluster: lab.isRunning ? activity : 'stopped',
-      hidesCauses: clusterView.hidesCauses,
+      hidesCauses: secrecy.hidesCauses,
       hasRealBrowser: host.hasPorts && vscode.workspace.isTrusted && lab.isRunning && lab.state?.isIsolated !== true,
       ...(keeper.running?.isProject === true && { isProject: true }),
     };

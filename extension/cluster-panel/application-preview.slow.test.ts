@@ -5,6 +5,7 @@ import type { Problem } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { FromView, ToView } from '../../webview/protocol.ts';
 import { configMapText, deploymentText, together } from '../test/manifests.ts';
 import type { Panel } from '../test/stand-in/panels.ts';
+import { hides } from '../test/stand-in/secrets.ts';
 import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { Selection, TextEditorSelectionChangeKind } from '../test/stand-in/values.ts';
@@ -210,7 +211,7 @@ test('a drill has no card, so a notification tells of a rejected Apply', () =>
     await user.opens('app/web.yaml');
     await user.runs('applyFile');
     await user.runs('openClusterView');
-    user.app.clusterView.showLesson({ place: 'Drill 1', title: 'Repair', hidesCauses: true });
+    hides(user, 'causes');
     await user.opens('app/web.yaml');
     await user.replaces('kind: Deployment', 'kind: [Deployment');
     await user.runs('applyFile');

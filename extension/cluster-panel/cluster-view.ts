@@ -1,5 +1,6 @@
 // The panel of the cluster view. It passes messages between the page and the cluster, and opens files and documents for
 // the page.
+import type { Secrecy } from '../activity/secrecy.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
@@ -61,6 +62,7 @@ export interface PreviewOwner extends vscode.Disposable {
 interface Services {
   readonly extension: Pick<vscode.ExtensionContext, 'extensionUri'>;
   readonly lab: LabClient;
+  readonly secrecy: Secrecy;
   readonly documents: ObjectDocuments;
   readonly columns: Columns;
   readonly addresses: ServiceAddresses;
@@ -111,8 +113,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   #timesHidden = 0;
   readonly #lessonAnswers = new Emitter<number>();
   #strip: LessonStrip | undefined;
-  #starting: 'drill' | 'question' | undefined;
-  readonly #drillChanges = new Emitter<void>();
+  readonly #secrecy: Secrecy;
   readonly #taskChanges = new Emitter<void>();
   readonly #sources = new AppliedSources();
   readonly #savedSources: ClusterMemo<SavedPlace>;
@@ -129,7 +130,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   #previewOwner: PreviewOwner | undefined;
   #preview: Preview | undefined;
 
-  constructor({ extension, lab, documents, columns, addresses, reader, manifests }: Services) {
+  constructor({ extension, lab, secrecy, documents, columns, addresses, reader, manifests }: Services) {
     this.places = new FilePlaces(this.#sources, reader, manifests, lab);
     this.#relay = new ApplicationRelay(this.places, (message) => this.#post(message));
     this.empty = new EmptyView(manifests, (state) => this.#post({ type: 'emptyState', state }));
@@ -137,6 +138,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#addresses = addresses;
     this.#extensionUri = extension.extensionUri;
     this.#lab = lab;
+    this.#secrecy = secrecy;
     this.#documents = documents;
     this.#savedSources = createMemo<SavedPlace>(lab, 'sources', (saved) => {
       this.#sources.restore(saved);
@@ -171,7 +173,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         lab.onApplication((change) => this.#listening && this.#relay.take(change)),
         this.places.onChange(() => this.#relay.placeAgain()),
         this.places,
-        this.onHidesCauses(() => this.hidesCauses && this.endPreview()),
+        secrecy.onChange(() => this.#secrecy.hidesCauses && this.endPreview()),
       ),
     ];
   }
@@ -191,22 +193,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       this.#lab.isRunning &&
       !this.showsPast &&
       !this.hasPreview &&
-      !this.hidesCauses &&
+      !this.#secrecy.hidesCauses &&
       this.shownBox === undefined
     );
-  }
-
-  get hidesCauses(): boolean {
-    return this.#starting === 'drill' || this.#strip?.hidesCauses === true;
-  }
-
-  /** A lesson's question is open. */
-  get hidesAnswer(): boolean {
-    return this.#starting === 'question' || this.#strip?.hidesAnswer === true;
-  }
-
-  get hidesExplanations(): boolean {
-    return this.hidesCauses || this.hidesAnswer;
   }
 
   get showsPast(): boolean {
@@ -222,9 +211,6 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
    * Fires with true when the view begins to show the past, and with false when it shows the present again or is closed.
    */
   readonly onShowsPast = this.#pastChanges.event;
-
-  /** Fires when a drill or a question begins or ends. */
-  readonly onHidesCauses = this.#drillChanges.event;
 
   /** Fires when the lesson page turns to another task. */
   readonly onOtherTask = this.#taskChanges.event;
@@ -320,32 +306,15 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#post({ type: 'highlight', object, ...origin });
   }
 
-  /**
-   * A lesson opens its files and prepares its cluster before it has a strip. A drill or a question hides its answer
-   * meanwhile.
-   */
-  async whileStarting(subject: 'drill' | 'question' | undefined, start: () => Promise<void>): Promise<void> {
-    this.#changeHidden(() => (this.#starting = subject));
-    await start().finally(() => this.#changeHidden(() => (this.#starting = undefined)));
-  }
-
-  #changeHidden(change: () => void): void {
-    const { hidesCauses, hidesAnswer } = this;
-    change();
-    if (hidesCauses !== this.hidesCauses || hidesAnswer !== this.hidesAnswer) this.#drillChanges.fire();
-  }
-
   /** Without `strip`, no lesson runs. */
   showLesson(strip: LessonStrip | undefined): void {
     if (JSON.stringify(strip) === JSON.stringify(this.#strip)) return;
     // A preview would cover the picture that teaches the next task.
     if (strip !== undefined && strip.place !== this.#strip?.place) this.endPreview();
     const isOtherTask = strip?.isPageVisible === true && strip.title !== this.#strip?.title;
-    this.#changeHidden(() => {
-      this.#strip = strip;
-      this.#post({ type: 'lesson', strip });
-      if (isOtherTask) this.#taskChanges.fire();
-    });
+    this.#strip = strip;
+    this.#post({ type: 'lesson', strip });
+    if (isOtherTask) this.#taskChanges.fire();
   }
 
   /** Ends a replay, so that the learner sees the effect of the next action. It does not open the view. */
@@ -359,15 +328,16 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   /** A text names an object or a component. */
   showBox(box: BoxAddress | string): void {
-    if (this.hidesCauses)
+    if (this.#secrecy.hidesCauses)
       throw new Error('The inside shows the causes. You can open it when the drill or exam has ended.');
-    if (this.hidesAnswer) return askForAnswerFirst();
+    if (this.#secrecy.hidesAnswer) return askForAnswerFirst();
     this.#deliver({ type: 'showBox', box });
   }
 
   tryEdit(question: EditQuestion): void {
-    if (this.hidesCauses) throw new Error('What if shows the causes. You can use it when the drill or exam has ended.');
-    if (this.hidesAnswer) return askForAnswerFirst();
+    if (this.#secrecy.hidesCauses)
+      throw new Error('What if shows the causes. You can use it when the drill or exam has ended.');
+    if (this.#secrecy.hidesAnswer) return askForAnswerFirst();
     this.#deliver({ type: 'tryEdit', question });
   }
 

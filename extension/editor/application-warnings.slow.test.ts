@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type * as api from 'vscode';
 import { configMapText, deploymentText } from '../test/manifests.ts';
 import { finish, passTime } from '../test/stand-in/clock.ts';
+import { hides } from '../test/stand-in/secrets.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import type { WorkspaceEdit } from '../test/stand-in/values.ts';
@@ -70,14 +71,13 @@ test('a setting and a drill hide warnings, and they come back after a crash of t
       user.window.changeSetting('kubelab.ignoredWarnings', []);
       expect(await warnedLines(user)).toEqual([18]);
       // A question hides only those of the lesson's files.
-      await user.app.clusterView.whileStarting('question', async () => expect(await warnedLines(user)).toEqual([18]));
-      await user.app.clusterView.whileStarting('drill', async () => {
-        expect(await warnedLines(user)).toEqual([]);
-        user.app.clusterView.showLesson({ place: 'Drill 1', title: 'Repair', hidesCauses: true });
-      });
+      hides(user, 'answer');
+      expect(await warnedLines(user)).toEqual([18]);
+      hides(user, 'causes');
+      expect(await warnedLines(user)).toEqual([]);
       await user.replaces('replicas: 1', 'replicas: 2');
       expect(await warnedLines(user)).toEqual([]);
-      user.app.clusterView.showLesson(undefined);
+      hides(user, 'nothing');
       expect(await warnedLines(user)).toEqual([18]);
       user.thread('The manifest reader').crash('out of memory');
       await user.replaces('apiVersion', '\napiVersion');

@@ -41,7 +41,7 @@ export class ApplicationWarnings implements vscode.Disposable {
     this.#app = app;
     this.#files = files;
     this.#projects = new WorkspaceProjects(app, files, () => this.#isWanted);
-    const { manifests, lab, clusterView } = app;
+    const { manifests, lab, secrecy } = app;
     const follow = (part: 'files' | 'settings' | 'cluster' | 'projects'): void => {
       this.#stale[part] = true;
       if (this.#isWanted) this.#follow();
@@ -60,7 +60,7 @@ export class ApplicationWarnings implements vscode.Disposable {
       this.#projects.onChange(() => follow('projects')),
       manifests.onDidRead(({ document }) => this.#refresh(document)),
       manifests.onDidClose(() => this.#refresh()),
-      clusterView.onHidesCauses(() => this.#refresh()),
+      secrecy.onChange(() => this.#refresh()),
       files.onChangeOnDisk((uri) => {
         if (uri === undefined || uri.path.includes('/.kubelab')) forgetImages();
         follow('files');
@@ -135,9 +135,9 @@ export class ApplicationWarnings implements vscode.Disposable {
 
   /** A drill that ran before a reload hides its causes before its cluster is back. */
   get isHidden(): boolean {
-    const { clusterView, keeper, lab } = this.#app;
+    const { secrecy, keeper, lab } = this.#app;
     const drill = lab.isRunning ? undefined : valueAt(keeper.running?.lesson, ['drill']);
-    return clusterView.hidesCauses || (drill !== undefined && valueAt(drill, ['end']) === undefined);
+    return secrecy.hidesCauses || (drill !== undefined && valueAt(drill, ['end']) === undefined);
   }
 
   #refresh(edited?: vscode.TextDocument): void {

@@ -19,11 +19,11 @@ export const severities = {
   information: vscode.DiagnosticSeverity.Information,
 };
 
-export function createDiagnostics({ manifests, clusterView, extension }: App): vscode.Disposable {
+export function createDiagnostics({ manifests, secrecy, extension }: App): vscode.Disposable {
   const errors = vscode.languages.createDiagnosticCollection('kubelab');
   // Warnings arrive later than errors. In one collection, they would vanish for a moment at each keystroke.
   const warnings = vscode.languages.createDiagnosticCollection('kubelab-application');
-  let { hidesAnswer } = clusterView;
+  let { hidesAnswer } = secrecy;
   const show = (
     collection: vscode.DiagnosticCollection,
     document: vscode.TextDocument,
@@ -75,9 +75,9 @@ export function createDiagnostics({ manifests, clusterView, extension }: App): v
       if (read.some(({ severity }) => severity === 'warning'))
         show(errors, document, withoutExplainedUnits(read, found));
     }),
-    clusterView.onHidesCauses(() => {
-      if (hidesAnswer === clusterView.hidesAnswer) return;
-      hidesAnswer = clusterView.hidesAnswer;
+    secrecy.onChange(() => {
+      if (hidesAnswer === secrecy.hidesAnswer) return;
+      hidesAnswer = secrecy.hidesAnswer;
       manifests.readAllAgain();
     }),
     manifests.onDidClose((uri) => {

@@ -1,5 +1,6 @@
 // The explorer in the side bar: converts the rows of `TreeModel` for VS Code, and refreshes them a few times a second
 // at most.
+import type { Secrecy } from '../activity/secrecy.ts';
 import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
 import { STATES } from '../../lab-cluster/pictures/legend/states.ts';
@@ -46,8 +47,6 @@ const colors = {
  */
 export interface Picture {
   onShowsPast(listener: (showsPast: boolean) => void): Subscription;
-  /** During a drill the learner must find the faults. */
-  readonly hidesCauses: boolean;
 }
 
 interface Sources {
@@ -55,6 +54,7 @@ interface Sources {
   readonly namespaces: CurrentNamespace;
   readonly store: LiveStore;
   readonly picture: Picture;
+  readonly secrecy: Secrecy;
   readonly notes: KindNotes;
   readonly addresses: ServiceAddresses;
   readonly verdicts: ClusterVerdicts;
@@ -73,6 +73,7 @@ export function createExplorer({
   namespaces,
   store,
   picture,
+  secrecy,
   notes,
   addresses,
   verdicts,
@@ -87,7 +88,7 @@ export function createExplorer({
       (kind) => notes.of(kind),
       (service) => addresses.of(service),
     ),
-    () => (picture.hidesCauses ? [] : faults.marks),
+    () => (secrecy.hidesCauses ? [] : faults.marks),
     verdicts,
   );
   const provider = new ExplorerProvider(

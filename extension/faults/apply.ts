@@ -48,7 +48,7 @@ export async function askAndApply(app: App, argument: unknown): Promise<void> {
   vscode.window.setStatusBarMessage(`$(zap) Fault ${applied.id}: ${applied.title}`, 8000);
   app.clusterView.showFault();
   // Only its box shows what happens inside a pod.
-  if (kind.target === 'container' && !app.clusterView.hidesExplanations)
+  if (kind.target === 'container' && !app.secrecy.hidesExplanations)
     app.clusterView.showBox(`pods/${applied.target.split('/', 2).join('/')}`);
 }
 

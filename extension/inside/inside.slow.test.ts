@@ -6,6 +6,7 @@ import { tableMeasure } from '../../lab-cluster/pictures/table-measure.ts';
 import type { FromView } from '../../webview/protocol.ts';
 import { readUserImages } from '../lab/user-images.ts';
 import { deploymentText } from '../test/manifests.ts';
+import { hides } from '../test/stand-in/secrets.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { showField } from './show-field.ts';
@@ -94,7 +95,7 @@ test("the box of docker's container follows the container that changed last", ()
 
 test.each(['why', 'lookInside'])('during a question, %s says that the answer comes first', (command) =>
   withUser({}, async (user) => {
-    user.app.clusterView.showLesson({ place: '', title: '', hidesCauses: false, hidesAnswer: true });
+    hides(user, 'answer');
     await user.runs(command, { plural: 'nodes', name: 'node-1' });
     expect(user.transcript).toContain('Answer the lesson’s question first.');
     expect(panelOf(user)?.received ?? []).not.toContainEqual(

@@ -10,7 +10,7 @@ export interface Drill {
   readonly hidesCauses: boolean;
   /** A lesson's question hides them, too. */
   readonly hidesAnswer?: boolean;
-  onHidesCauses(listener: () => void): Subscription;
+  onChange(listener: () => void): Subscription;
 }
 
 /** Objects are written `plural/namespace/name` or `plural/name`. */
@@ -54,7 +54,7 @@ export class ClusterVerdicts implements VerdictSource {
       lab.onState((state) => {
         if (state === null) this.#take(none);
       }),
-      drill.onHidesCauses(() => this.#take(this.#received)),
+      drill.onChange(() => this.#take(this.#received)),
     ];
   }
 

@@ -15,6 +15,7 @@ import {
   resultText,
   type RunningPage,
 } from '../../webview/lesson/protocol.ts';
+import type { LessonStrip } from '../../webview/protocol.ts';
 import { EXAM_RUNS, MockExams } from '../exams/mock-exams.ts';
 import { sittingKindOf } from '../exams/running-exam.ts';
 import { Home } from '../home/home.ts';
@@ -435,8 +436,9 @@ export class Course implements vscode.Disposable {
         const start = { ...loaded, entry, task: task < loaded.lesson.tasks.length ? task : 0, noted, imported };
         const begin = (): Promise<void> =>
           beginLesson(this.#services, this.#panel, start, (parts) => this.#begin(parts));
-        const hiding = loaded.lesson.kind === 'drill' ? 'drill' : loaded.lesson.tasks[task]?.question && 'question';
-        await clusterView.whileStarting(hiding, begin);
+        if (loaded.lesson.kind === 'drill') this.#services.secrecy.hide('causes');
+        else if (loaded.lesson.tasks[task]?.question) this.#services.secrecy.hide('answer');
+        await begin();
         this.#running?.revealLine();
         if (noted === undefined && entry.example === undefined) this.homework.handIns.noteStart(entry);
       } else this.#place = { at: 'broken', entry, problems: loaded.problems };
@@ -641,9 +643,12 @@ export class Course implements vscode.Disposable {
     const isDrillStarting = place.at === 'starting' && place.entry.kind === 'drill';
     const examStrip = this.exams.running && { place: 'Exam', title: 'Exam task', hidesCauses: true };
     const strip = isDrillStarting ? { place: 'Starting', title: place.entry.title, hidesCauses: true } : examStrip;
-    this.#services.clusterView.showLesson(
-      strip ?? (running && stripOf(running, { isPageVisible, typedText: this.#running?.typedText })),
-    );
+    const shown: LessonStrip | undefined =
+      strip ?? (running && stripOf(running, { isPageVisible, typedText: this.#running?.typedText }));
+    this.#services.clusterView.showLesson(shown);
+    if (shown?.hidesCauses) this.#services.secrecy.hide('causes');
+    else if (shown?.hidesAnswer) this.#services.secrecy.hide('answer');
+    else if (!this.#isStarting) this.#services.secrecy.hide('nothing');
     const [{ index, all: entries }, { learner, records }] = [this.#catalog, this.progress];
     const [path, nextId] = [chosenPath(index, learner), whereToContinue(index, learner)?.step.recordId];
     this.tree.update(

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { smallCourse } from '../test/small-course.ts';
 import { presses } from '../test/stand-in/lesson-page.ts';
+import { hides } from '../test/stand-in/secrets.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { noRecord, progressData } from './saved-progress.ts';
@@ -63,12 +64,9 @@ test("an open question hides the underlines in the lesson's file", () =>
     await presses(user, { type: 'openFile', file: 'paint.yaml' });
     await user.replaces('metadata:', 'metdata:');
     const isUnderlined = async (hidesAnswer: boolean): Promise<boolean> => {
-      let count = 0;
-      await user.app.clusterView.whileStarting(hidesAnswer ? 'question' : undefined, async () => {
-        await user.waits(1);
-        count = user.window.languages.api.getDiagnostics(user.editor.document.uri).length;
-      });
-      return count > 0;
+      hides(user, hidesAnswer ? 'answer' : 'nothing');
+      await user.waits(1);
+      return user.window.languages.api.getDiagnostics(user.editor.document.uri).length > 0;
     };
     expect([await isUnderlined(true), await isUnderlined(false)]).toEqual([false, true]);
   }));

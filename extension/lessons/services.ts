@@ -1,5 +1,6 @@
 // What the course uses of the rest of the extension.
 import type * as vscode from 'vscode';
+import type { Secrecy } from '../activity/secrecy.ts';
 import type { ListedCommand } from '../commands/palette/picker-place.ts';
 import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
 import type { ClusterStarter } from '../lab/cluster-starter.ts';
@@ -28,6 +29,7 @@ export interface CourseServices {
   readonly extension: vscode.ExtensionContext;
   readonly commands: readonly ListedCommand<CourseServices>[];
   readonly lab: LabClient;
+  readonly secrecy: Secrecy;
   readonly keeper: ClusterKeeper;
   readonly kubernetes: KubernetesVersion;
   readonly starter: ClusterStarter;

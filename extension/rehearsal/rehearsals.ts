@@ -56,7 +56,7 @@ export class Rehearsals implements vscode.Disposable {
       ),
       this.#panel.onVisibility(() => this.#panel.isVisible && void this.#marks?.compare()),
       this.#panel.onClose(() => this.#forget()),
-      app.clusterView.onHidesCauses(hideCauses),
+      app.secrecy.onChange(hideCauses),
       app.lab.onState(hideCauses),
     );
   }

@@ -29,7 +29,7 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
   constructor(app: App, open: OpenSources) {
     this.#app = app;
     this.#open = open;
-    const { manifests, clusterView } = app;
+    const { manifests, secrecy } = app;
     const showIfIn = ({ document }: { readonly document: vscode.TextDocument }): void => {
       const path = pathOf(document.uri);
       if (open.checked.some(({ check }) => check.problems.some((problem) => problem.path === path))) this.#show();
@@ -46,7 +46,7 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
       }),
       manifests.onDidRead(showIfIn),
       manifests.onDidWarn(showIfIn),
-      clusterView.onHidesCauses(() => this.#show()),
+      secrecy.onChange(() => this.#show()),
       vscode.languages.registerCodeActionsProvider(fileSelector(), this, {
         providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
       }),
@@ -79,9 +79,9 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
   }
 
   #show(): void {
-    const { warnings, clusterView, extension } = this.#app;
+    const { warnings, secrecy, extension } = this.#app;
     const isHidden = (path: string): boolean =>
-      warnings.isHidden || (clusterView.hidesAnswer && isOfCourse(extension, path));
+      warnings.isHidden || (secrecy.hidesAnswer && isOfCourse(extension, path));
     // A base may lack what its overlays add, so it gets no warnings until the user has chosen.
     const typed = this.#open.checked.flatMap(({ check, open }) =>
       check.problems.filter(

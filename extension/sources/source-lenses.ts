@@ -70,7 +70,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
       () => this.#changed.fire(),
       app.lensAnswers,
     );
-    const { store, verdicts, clusterView } = app;
+    const { store, verdicts, secrecy } = app;
     const follow = (): void => {
       if (this.#held.size > 0) this.#refresh();
     };
@@ -99,7 +99,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
       store.onChange(follow),
       store.onListed((plural) => this.#held.has(plural) && compareAgain()),
       verdicts.onChange(follow),
-      clusterView.onHidesCauses(this.#refresh),
+      secrecy.onChange(this.#refresh),
       vscode.languages.registerCodeLensProvider(fileSelector(), this),
     );
   }
@@ -199,9 +199,9 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     // A base may run under the names that an overlay gives it.
     const hasState = this.#releases.isKnown && (plan.open !== 'overlay' || present.length > 0);
     const state = hasState ? this.#state(plan, refs, present) : undefined;
-    const isExam = this.#app.clusterView.hidesExplanations || this.#app.lab.hasExam;
+    const isExam = this.#app.secrecy.hidesExplanations || this.#app.lab.hasExam;
     const undo = isExam || plan.installed !== undefined ? [] : this.#undo(present);
-    const rehearse = this.#app.clusterView.hidesCauses ? [] : [rehearseAction(document.uri)];
+    const rehearse = this.#app.secrecy.hidesCauses ? [] : [rehearseAction(document.uri)];
     const { apply, diff, preview, remove } = actionsOf(plan, document.uri);
     const isApplied = plan.installed !== undefined || present.length > 0;
     // Until the user has chosen a release or an overlay, any of them may be in the cluster.

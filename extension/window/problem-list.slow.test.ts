@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { MESSY_CLUSTER, MESSY_PROBLEMS } from '../../lab-cluster/testing/fixtures/messy-cluster.ts';
 import { deploymentText, serviceText, together } from '../test/manifests.ts';
+import { hides } from '../test/stand-in/secrets.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { yamlUri } from './object-documents.ts';
@@ -12,7 +13,6 @@ const service = (app: string): string =>
 const files = {
   'shop.yaml': together(service('web'), deploymentText('web', 1), deploymentText('own', 1, 'example/own:1')),
 };
-const drill = { place: '', title: '', hidesCauses: true };
 
 function seen(user: User) {
   const tree = user.tree('explorer');
@@ -65,7 +65,7 @@ test('a broken Service is a problem in the tree, the CodeLens and the list until
     };
     expect(seen(user)).toEqual(broken);
 
-    user.app.clusterView.showLesson(drill);
+    hides(user, 'causes');
     await user.waits(2);
     expect(seen(user)).toEqual({
       ...healthy,
@@ -77,7 +77,7 @@ test('a broken Service is a problem in the tree, the CodeLens and the list until
       tree.provider.resolveTreeItem?.({}, 'object::services/default/web', undefined as never),
     );
     expect(hovered?.tooltip).toBe('Service web\nno ready pods\nThe Service has no ready pods to send requests to.');
-    user.app.clusterView.showLesson(undefined);
+    hides(user, 'nothing');
     await user.waits(2);
     expect(seen(user)).toEqual(broken);
 

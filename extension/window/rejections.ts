@@ -1,5 +1,6 @@
 // Keeps the newest rejected Apply for the card and the quick fix, until its file changes, another Apply follows, or the
 // cluster is replaced.
+import type { Secrecy } from '../activity/secrecy.ts';
 import { vscode } from '../vscode.ts';
 import type { Remedy } from '../../lab-cluster/base/text/remedy.ts';
 import type { RejectedApply } from '../../webview/protocol.ts';
@@ -24,6 +25,7 @@ interface Rejection extends Pick<RejectedApply, 'sentence' | 'source' | 'remedy'
 
 interface Editor {
   readonly columns: Columns;
+  readonly secrecy: Secrecy;
   showLog(): void;
 }
 
@@ -63,7 +65,7 @@ export class Rejections implements vscode.Disposable {
   async show(rejection: Rejection): Promise<boolean> {
     const [action] = this.#lab.isRunning ? await this.#lab.call('episodes', { limit: 1 }).catch(() => []) : [];
     // In a drill or an exam, the repair is the learner's task.
-    const remedy = this.#view.hidesCauses || this.#lab.hasExam || needsEdit(rejection) ? undefined : rejection.remedy;
+    const remedy = this.#editor.secrecy.hidesCauses || needsEdit(rejection) ? undefined : rejection.remedy;
     this.clear();
     this.#newest = { ...rejection, remedy, after: action?.root ?? 0, isEdited: false };
     this.#post();

@@ -21,7 +21,7 @@ export const why = defineCommand({
   keywords: 'Troubleshoot',
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
-    if (app.clusterView.hidesAnswer) return askForAnswerFirst();
+    if (app.secrecy.hidesAnswer) return askForAnswerFirst();
     const ref = await objectTarget(app, argument, 'Why is an object in its state?');
     if (ref === undefined) return;
     const answer = await app.lab.call('why', { object: refText(ref) });
@@ -42,14 +42,14 @@ async function show(
 ): Promise<void> {
   const command = answer.remedy?.steps.map(stepCommand).join('\n') ?? answer.repair?.command;
   const [reference] = referencesIn(next);
-  const cause = isProblem && !app.clusterView.hidesCauses ? await app.sources.loaded?.causeOf(ref) : undefined;
-  if (app.clusterView.isVisible && !app.clusterView.hidesCauses) {
+  const cause = isProblem && !app.secrecy.hidesCauses ? await app.sources.loaded?.causeOf(ref) : undefined;
+  if (app.clusterView.isVisible && !app.secrecy.hidesCauses) {
     if (cause !== undefined) await showLine(cause.uri, cause.range.start.line + 1, await app.columns.forFiles());
     app.clusterView.showLive();
     return app.clusterView.select(refText(ref), { isExplained: true });
   }
   const openButton = cause && `Open ${cause.name}, line ${cause.range.start.line + 1}`;
-  const hasInside = boxOfObject(refText(ref)) !== undefined && !app.clusterView.hidesCauses;
+  const hasInside = boxOfObject(refText(ref)) !== undefined && !app.secrecy.hidesCauses;
   const buttons = [
     answer.remedy?.label,
     openButton,

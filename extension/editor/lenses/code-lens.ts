@@ -110,7 +110,7 @@ class LensProvider implements vscode.CodeLensProvider {
       vscode.Disposable.from(lab.onState((state) => this.#noteTraffic(state?.trafficTo))),
       vscode.Disposable.from(addresses.onChange(() => this.#refresh())),
       vscode.Disposable.from(verdicts.onChange((objects) => this.#noteVerdicts(objects))),
-      vscode.Disposable.from(picture.onHidesCauses(() => this.#requests.announce())),
+      vscode.Disposable.from(app.secrecy.onChange(() => this.#requests.announce())),
       vscode.Disposable.from(picture.onShowsPast(() => this.#requests.announce())),
     ];
   }
@@ -182,7 +182,8 @@ class LensProvider implements vscode.CodeLensProvider {
     forecasts: readonly (TextForecast | undefined)[],
   ): vscode.CodeLens[] {
     const { uri } = document;
-    const { showsPast, hidesExplanations: hidesCauses } = this.#app.clusterView;
+    const { showsPast } = this.#app.clusterView;
+    const hidesCauses = this.#app.secrecy.hidesExplanations;
     const hidesEffects = hidesCauses || this.#app.lab.hasExam;
     const trafficTo = this.#trafficTo;
     const context = {
