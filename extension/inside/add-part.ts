@@ -7,5 +7,5 @@ export async function addPart({ lab, terminals }: App, part: BuildPart): Promise
   const { construction } = await lab.call('picture', { cursor: { at: 'live' } });
   if (construction?.missing !== part || construction.commands.length === 0) return;
   if (lab.state?.paused === true) await lab.call('resume', null);
-  terminals.run(construction.commands.join('\n'));
+  await terminals.runAction(construction.commands.join('\n'));
 }

@@ -69,6 +69,19 @@ export class ShellTerminal {
     if (this.#state === 'stopped') void this.#start();
   }
 
+  /** Like `run`, but returns false and types nothing if the shell is busy. Only the worker knows that. */
+  async runIfIdle(script: string): Promise<boolean> {
+    const { lab, number, onType } = this.#context;
+    if (this.#state === 'closed' || this.#early.length > 0) return false;
+    if (this.#state !== 'connected') {
+      this.run(script);
+      return true;
+    }
+    const { isTaken } = await lab.call('runIfIdle', { terminal: number, script });
+    if (isTaken) onType();
+    return isTaken;
+  }
+
   /** Ends the shell. */
   close(): void {
     const { lab, number, onClose } = this.#context;

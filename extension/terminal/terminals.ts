@@ -165,6 +165,20 @@ export class Terminals implements vscode.Disposable {
     this.#show({ preserveFocus: true, ...place, folder }).pty.run(script);
   }
 
+  /**
+   * Runs the command of a button or a menu in an idle terminal, or else in a new one. Unlike a lesson's command, it is
+   * never meant for the program or the remote shell that the user has started.
+   */
+  async runAction(script: string): Promise<void> {
+    const folder = this.workingFolder;
+    for (const open of this.#of(folder).toReversed()) {
+      if (await open.pty.runIfIdle(script)) return this.#reveal(open, { preserveFocus: true });
+    }
+    const added = this.#add(folder);
+    this.#reveal(added, { preserveFocus: true });
+    added.pty.run(script);
+  }
+
   /** Undoes what the last command of any terminal did to real files. */
   undoFiles(): ReturnType<RealFiles['undo']> {
     return this.#files.undo();
@@ -215,16 +229,21 @@ export class Terminals implements vscode.Disposable {
     return [...this.#open.values()].filter((open) => String(open.folder) === String(folder));
   }
 
-  #show({ folder = this.#defaultFolder(), viewColumn, preserveFocus = false, editor }: TerminalPlace): OpenTerminal {
+  #show({ folder = this.#defaultFolder(), editor, ...place }: TerminalPlace): OpenTerminal {
     const known = this.#of(folder).findLast((open) => terminalOf(open) !== undefined);
     const open = known ?? this.#hidden(folder) ?? this.#add(folder, editor);
-    if (known === undefined)
+    this.#reveal(open, place);
+    return open;
+  }
+
+  #reveal(open: OpenTerminal, { viewColumn, preserveFocus = false }: TerminalPlace): void {
+    const hasTab = terminalOf(open) !== undefined;
+    if (!hasTab)
       open.created = vscode.window.createTerminal({
         ...newTabOf(open),
         location: viewColumn === undefined ? vscode.TerminalLocation.Panel : { viewColumn, preserveFocus },
       });
-    if (known !== undefined || viewColumn === undefined) terminalOf(open)?.show(preserveFocus);
-    return open;
+    if (hasTab || viewColumn === undefined) terminalOf(open)?.show(preserveFocus);
   }
 
   /** The shell that has outlived its tab. */

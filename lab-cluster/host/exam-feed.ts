@@ -15,7 +15,7 @@ import { closeLeftClients } from './time-travel.ts';
  * the candidate.
  */
 const IN_EXAM: ReadonlySet<string> = new Set([
-  ...['openTerminal', 'closeTerminal', 'typeInTerminal', 'resizeTerminal', 'answerTerminal'],
+  ...['openTerminal', 'closeTerminal', 'typeInTerminal', 'runIfIdle', 'resizeTerminal', 'answerTerminal'],
   ...['api', 'watch', 'unwatch', 'confirmEvents', 'followVerdicts', 'reachServices', 'callComputer'],
   ...['actInExam', 'startExam', 'start', 'startLesson', 'unserve', 'unkeep'],
 ]);

@@ -63,6 +63,13 @@ export interface TerminalControl {
   readonly helper?: ShellHelper;
 }
 
+/** The prompt at which a shell waits for a line. */
+export interface ShellPrompt {
+  /** Whether the user has yet to begin a command here. */
+  isBlank(): boolean;
+  variable(name: string): Bytes | undefined;
+}
+
 /** What a terminal adds to the interactive shell that runs on it. */
 export interface ShellHelper {
   /** The lines of earlier shells. */
@@ -71,7 +78,7 @@ export interface ShellHelper {
   readonly completing: readonly Bytes[];
   /** From now on, what this process prints is its prompt and the typed line. */
   beforePrompt(pid: number): void;
-  whileReading(): void;
+  whileReading(prompt: ShellPrompt): void;
   afterReading(): void;
   beforeCompletion(): Task<void>;
   beforeCommand(text: Bytes): Task<void>;

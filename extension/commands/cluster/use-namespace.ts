@@ -14,6 +14,8 @@ export const useNamespace = defineCommand({
     const given = refOfArgument(argument);
     const ref = given?.plural === 'namespaces' ? given : await pickObject(app, 'Use a namespace', ['namespaces']);
     if (ref !== undefined)
-      app.terminals.run(shellLine(['kubectl', 'config', 'set-context', '--current', `--namespace=${ref.name}`]));
+      await app.terminals.runAction(
+        shellLine(['kubectl', 'config', 'set-context', '--current', `--namespace=${ref.name}`]),
+      );
   },
 });

@@ -12,5 +12,5 @@ export const getPods = defineCommand({
 
 /** It names the namespace, because the terminal does not know the one that a setting has chosen. */
 export async function runInNamespace(app: App, line: string): Promise<void> {
-  if (await app.ensureCluster()) app.terminals.run(`${line} ${shellLine(['-n', app.namespace])}`);
+  if (await app.ensureCluster()) await app.terminals.runAction(`${line} ${shellLine(['-n', app.namespace])}`);
 }

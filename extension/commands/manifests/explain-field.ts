@@ -27,7 +27,7 @@ export const explainField = defineCommand({
         /^[a-z][\w.]*$/i.test(text.trim()) ? undefined : 'Type a kind and its fields, such as pod.spec.containers.',
     });
     if (field !== undefined && (await offerCluster(app, title)))
-      app.terminals.run(shellLine(['kubectl', 'explain', field.trim()]));
+      await app.terminals.runAction(shellLine(['kubectl', 'explain', field.trim()]));
   },
 });
 

@@ -34,7 +34,7 @@ export const drain = defineCommand({
     const line = shellLine(['kubectl', 'drain', node.name, '--ignore-daemonsets', ...losses.map(({ flag }) => flag)]);
     const detail = [...losses.map(({ sentence }) => sentence), line].join('\n\n');
     if (losses.length === 0 || (await app.confirm({ message: `Drain ${node.name}?`, detail, action: 'Drain Node' })))
-      app.terminals.run(line);
+      await app.terminals.runAction(line);
   },
 });
 

@@ -5,7 +5,7 @@ import { Promised, Signal } from '../../base/sim/task.ts';
 import { LEAVE_ALTERNATE_SCREEN, screenAfter } from '../../base/text/alternate-screen.ts';
 import { posix } from '../../base/text/slash-paths.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
-import type { Attempt, Bytes, ShellHelper } from '../../unix/open-file.ts';
+import type { Attempt, Bytes, ShellHelper, ShellPrompt } from '../../unix/open-file.ts';
 import type { Process } from '../../unix/program.ts';
 import type { ContainerSystem } from '../../unix/system/container-system.ts';
 import { Terminal } from '../../unix/system/terminal.ts';
@@ -61,7 +61,10 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   #promptPid: number | undefined;
   /** The shell that has printed the last prompt. */
   #shellPid = 0;
-  #isReading = false;
+  /** Set while a shell waits for a line. */
+  #prompt: ShellPrompt | undefined;
+  /** The shell that the terminal opened with, as it was at its first prompt. */
+  #firstShell: { readonly pid: number; readonly kubeconfig: Bytes | undefined } | undefined;
   /** Problems with files that a completion found. A note would break the line that the user edits. */
   readonly #problems: string[] = [];
   /** Lines that wait for a prompt. */
@@ -99,6 +102,19 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     return this.#screen.unsent.length > MAX_UNSENT_BYTES;
   }
 
+  /**
+   * Whether a command would run at once, disturb nothing that the user has begun, and reach the same cluster as in a
+   * new terminal.
+   */
+  get isIdle(): boolean {
+    if (this.#script.length > 0 || this.typedAhead.length > 0) return false;
+    // The shell is still starting.
+    if (this.#firstShell === undefined) return true;
+    if (this.#prompt?.isBlank() !== true) return false;
+    const { pid, kubeconfig } = this.#firstShell;
+    return this.#shellPid === pid && this.#prompt.variable('KUBECONFIG') === kubeconfig;
+  }
+
   override *write(bytes: Bytes): Task<Attempt<number>> {
     const isPrompt = this.#owner.system.current?.pid === this.#promptPid;
     while (this.isFull) yield* this.#sent.wait();
@@ -125,7 +141,7 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     if (this.isRaw && this.#promptPid === undefined) return super.type(lines.map((line) => `${line}\r`).join(''));
     if (this.#script.length === 0) this.#hasScriptBegun = false;
     this.#script.push(...lines);
-    if (this.#isReading) this.#typeNextLine();
+    if (this.#prompt !== undefined) this.#typeNextLine();
     else if (this.#owner.system.pids.get(this.foreground)?.parent !== undefined)
       this.note('The new command waits for the one that still runs. Ctrl+C ends that one.');
   }
@@ -200,13 +216,14 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     this.#beginLine();
   }
 
-  whileReading(): void {
-    this.#isReading = true;
+  whileReading(prompt: ShellPrompt): void {
+    this.#prompt = prompt;
+    this.#firstShell ??= { pid: this.#shellPid, kubeconfig: prompt.variable('KUBECONFIG') };
     this.#typeNextLine();
   }
 
   afterReading(): void {
-    this.#isReading = false;
+    this.#prompt = undefined;
   }
 
   *beforeCompletion(): Task<void> {
@@ -275,7 +292,7 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   #typeNextLine(): void {
     const line = this.#script.shift();
     if (line === undefined) return;
-    this.#isReading = false;
+    this.#prompt = undefined;
     super.type(`${this.#hasScriptBegun ? '' : ERASE_LINE}${line}\r`);
     this.#hasScriptBegun = true;
   }

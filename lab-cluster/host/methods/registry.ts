@@ -38,6 +38,7 @@ import { prepareLesson, startLesson } from './start-lesson.ts';
 import { undoInLesson } from './undo-in-lesson.ts';
 import { whatIf } from './what-if.ts';
 import { openTerminal } from './open-terminal.ts';
+import { runIfIdle } from './run-if-idle.ts';
 import { typeInTerminal } from './type-in-terminal.ts';
 import { resizeTerminal } from './resize-terminal.ts';
 import { answerTerminal } from './answer-terminal.ts';
@@ -173,6 +174,7 @@ export const methods = [
   closeSession,
   openTerminal,
   typeInTerminal,
+  runIfIdle,
   resizeTerminal,
   answerTerminal,
   closeTerminal,

@@ -74,8 +74,8 @@ function* readCommand(
   memory: EditorMemory,
 ): Task<{ readonly script: Script; readonly text: Bytes } | 'end of input' | 'interrupt'> {
   let text = '';
-  for (let prompt = 'PS1'; ; prompt = 'PS2') {
-    const line = yield* readTyped(shell, input, memory, formatPrompt(shell, shell.variables.get(prompt) ?? ''));
+  for (;;) {
+    const line = yield* readTyped(shell, input, memory, text === '' ? 'PS1' : 'PS2');
     if (line === 'interrupt') return line;
     if (line === 'end of input') return text === '' ? line : { script: parse(text, shell.dialect), text };
     text += `${line.text}\n`;
@@ -95,7 +95,8 @@ function remember({ history }: Shell, line: Bytes): void {
 
 type Typed = { readonly text: Bytes } | 'end of input' | 'interrupt';
 
-function* readTyped(shell: Shell, input: OpenFile, memory: EditorMemory, prompt: Bytes): Task<Typed> {
+function* readTyped(shell: Shell, input: OpenFile, memory: EditorMemory, promptName: 'PS1' | 'PS2'): Task<Typed> {
+  const prompt = formatPrompt(shell, shell.variables.get(promptName) ?? '');
   yield* shell.process.complain(prompt);
   const { terminal } = input;
   if (terminal === undefined) {
@@ -120,7 +121,10 @@ function* readTyped(shell: Shell, input: OpenFile, memory: EditorMemory, prompt:
   terminal.isRaw = true;
   // A client that attaches sends its size, and so it sees the prompt.
   shell.process.onSignal('WINCH', () => terminal.show(editor.resize(columns())));
-  helper?.whileReading();
+  helper?.whileReading({
+    isBlank: () => promptName === 'PS1' && editor.text === '' && !editor.isSearching,
+    variable: (name) => shell.variables.get(name),
+  });
   for (;;) {
     const key = yield* readKey(input, editor);
     if ('name' in key && key.name === 'complete') {

@@ -1,0 +1,54 @@
+// Tests that an action of the tree or the palette runs at once, whatever the user is doing in the terminal.
+import { expect, test } from 'vitest';
+import { withUser } from '../test/stand-in/scenario.ts';
+
+const POD = `
+apiVersion: v1
+kind: Pod
+metadata: { name: web }
+spec: { containers: [{ name: web, image: "nginx:1.27" }] }
+`;
+
+const BUSY_WITH = {
+  "a pod's shell": 'kubectl exec -it web -- sh\r',
+  'a watch': 'kubectl get pods -w\r',
+  'an editor': 'vi /tmp/notes\r',
+  'a half-typed line': 'kubectl get dep',
+  'an unfinished loop': 'for n in 1 2\r',
+  'a search of the history': '\x12',
+  'ssh to a node': 'ssh node-1\r',
+  'a second shell': 'bash\r',
+  'another kubeconfig': 'export KUBECONFIG=/tmp/other\r',
+};
+
+test('Use Namespace leaves a busy terminal alone, and runs in a new one', () =>
+  withUser({}, async (user) => {
+    user.window.changeSetting('kubelab.terminal.editor', 'terminal');
+    await user.has(POD);
+    for (const [what, keys] of Object.entries(BUSY_WITH)) {
+      await user.runs('openKubelabTerminal');
+      const busy = user.terminal;
+      await user.does(`starts ${what}`, () => busy.pty?.handleInput?.(keys));
+      await user.waits(1);
+      const shown = busy.raw;
+      await user.runs('useNamespace', { plural: 'namespaces', name: 'kube-public' });
+      await user.waits(1);
+      expect([what, user.app.namespace, busy.raw]).toEqual([what, 'kube-public', shown]);
+      await user.types('kubectl config set-context --current --namespace=default');
+      await user.does('closes all terminals', () => user.app.terminals.close());
+    }
+  }));
+
+test('a drain can be watched, and later actions share the idle terminal', () =>
+  withUser({}, async (user) => {
+    await user.runs('openKubelabTerminal');
+    const watch = user.terminal;
+    await user.types('kubectl get nodes -w');
+    await user.answers('Drain Node').runs('drain', 'node:node-1');
+    await user.waits(30);
+    expect(watch.raw).toMatch(/node-1 +Ready,SchedulingDisabled/);
+    await user.runs('getPods');
+    await user.waits(1);
+    expect(user.window.terminals.open).toHaveLength(2);
+    expect(user.terminal.raw).toMatch(/node\/node-1 drained[^]*No resources found/);
+  }));
