@@ -19,6 +19,7 @@ import {
   TEXT_START,
   withPrefix,
 } from './lines.ts';
+import type { LineMove } from './slipped-lines.ts';
 
 export interface Suspect {
   readonly kind: Typed;
@@ -201,22 +202,46 @@ function shiftWords(run: readonly Line[], by: number): string {
   return `${by > 0 ? 'Indent' : 'Unindent'} ${which} by ${counted(Math.abs(by), 'space')}`;
 }
 
-function shifts(suspect: Suspect, { path, child }: Slot, column: number): readonly Repair[] {
+function shifts(suspect: Suspect, slot: Slot, column: number): readonly Repair[] {
   const { line } = suspect;
   const by = column - line.indent;
   if (by === 0) return [];
+  return runsOf(suspect, slot.path, column).map((run, at) => ({
+    ...shiftInto(slot, line, run, by),
+    doubt: (Math.abs(by) + at) / 1000 + (slot.path.length === 0 && column > 0 ? 0.03 : 0),
+  }));
+}
+
+/** Moves one line, and leaves those below it where they are. */
+export function lineRepair(lines: readonly Line[], { line, by }: LineMove): Repair {
+  const column = line.indent + by;
+  const slot = slotsAbove(lines, line).findLast(
+    ({ child }) => child === undefined || (child.column === column && child.isItem === hasDash(line)),
+  );
+  const message = `This line is indented ${counted(Math.abs(by), 'space')} too ${by < 0 ? 'far' : 'little'}.`;
+  if (slot !== undefined && !line.isText) return { ...shiftInto(slot, line, [line], by), message, doubt: 0 };
+  return {
+    sentence: `${shiftWords([line], by)}, to line it up with the lines around it.`,
+    title: 'Line it up',
+    range: headOf(line),
+    changes: shifted([line], by),
+    message,
+    doubt: 0,
+  };
+}
+
+function shiftInto({ path, child }: Slot, line: Line, run: readonly Line[], by: number): Omit<Repair, 'doubt'> {
   const name = hasDash(line) ? 'the item' : code(line.key, 32);
   const neighbour = child?.isItem === true ? `the other items of ${code(lastKey(path))}` : code(child?.line.key);
   const isNextTo = child !== undefined && (child.isItem || path.at(-1) === 0 || path.at(-1) === 'spec');
   const place =
     path.length === 0 ? 'at the top level' : isNextTo ? `next to ${neighbour}` : `under ${code(lastKey(path))}`;
-  return runsOf(suspect, path, column).map((run, at) => ({
+  return {
     sentence: `${shiftWords(run, by)}: ${name} belongs ${place}.`,
     title: `Put ${name} ${place}`,
     range: headOf(line),
     changes: shifted(run, by),
-    doubt: (Math.abs(by) + at) / 1000 + (path.length === 0 && column > 0 ? 0.03 : 0),
-  }));
+  };
 }
 
 function withoutDash({ lines, line }: Suspect, { path, child }: Slot, column: number): readonly Repair[] {

@@ -16,15 +16,17 @@ import { messageWithHint, originalOf, serverMessage } from '../finding-problems.
 import type { Problem } from '../manifest-types.ts';
 import { characterProblem, copiedSpacesProblem, parserMessage, syntaxProblem, tabRepairs } from '../syntax-advice.ts';
 import { changed } from '../yaml-edits.ts';
-import { indentationRepairs, parentRepairs, textRepairs } from './indentation-repairs.ts';
+import { indentationRepairs, lineRepair, parentRepairs, textRepairs } from './indentation-repairs.ts';
 import { blockOf, hasDash, type Line, linesOf, type Repair, slotsAbove } from './lines.ts';
 import { separatorRepairs, strayRepairs, unclosed, valueRepairs } from './punctuation-repairs.ts';
 import type { RepairedText } from './repaired-text.ts';
-import { doesHarm, type Trial, tryText } from './trial.ts';
+import { slippedLines } from './slipped-lines.ts';
+import { doesHarm, isAsGood, type Trial, tryText } from './trial.ts';
 
 /** Each trial reads the whole document. These limits keep a keystroke fast, whatever the document is like. */
 const MAX_TRIED_CHARACTERS = 300_000;
 const MAX_REPAIRS = 20;
+const MAX_TRIED_SLIPS = 4;
 /** After such a repair has made the document valid, no other line is tried. */
 const MAX_CONVINCING_DOUBT = 0.02;
 
@@ -86,9 +88,25 @@ class Search {
   /** The first mistake that a repair removes. That repair is its first fix. */
   next(text: string): Problem | undefined {
     const now = this.#try(text);
-    return now.read.ok
+    const found = now.read.ok
       ? this.#misplacement(now, now.read)
       : (this.#missingLineAbove(now, now.read.line) ?? this.#syntaxError(now, now.read));
+    return this.#slippedLine(now, found) ?? found;
+  }
+
+  /** Moving the one line that is out of step wins over `found`, if it repairs as much. */
+  #slippedLine(now: Trial, found: Problem | undefined): Problem | undefined {
+    const { text, read } = now;
+    const cause = found ?? (read.ok ? undefined : { ...syntaxProblem(text, read), original: parserMessage(read) });
+    if (cause === undefined) return undefined;
+    const rival = this.#try(changed(text, found?.fixes[0]?.changes ?? []));
+    const lines = linesOf(text);
+    const repairs = slippedLines(lines, cause.start)
+      .slice(0, MAX_TRIED_SLIPS)
+      .map((move) => lineRepair(lines, move));
+    const best = this.#best(text, repairs, (trial) => trial.score > now.score && isAsGood(trial, rival));
+    if (best === undefined || changed(text, best.changes) === rival.text) return undefined;
+    return { ...cause, ...problemOf(best, cause.code, read.ok ? cause.message : (best.message ?? cause.message)) };
   }
 
   /**

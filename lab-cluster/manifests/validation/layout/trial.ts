@@ -59,6 +59,11 @@ export function doesHarm(before: Trial, after: Trial): boolean {
   return emptyKeys(now.value) > emptyKeys(old.value) || after.errors.filter(isAboutShape).some(isNew);
 }
 
+/** A text without errors is as good as any other, even one that has more fields. */
+export function isAsGood({ read, errors, score }: Trial, rival: Trial): boolean {
+  return score >= rival.score || (read.ok && errors.length + read.duplicates.length === 0);
+}
+
 function scoreOf(kind: Typed, object: unknown, errors: readonly ManifestProblem[]): number {
   const misshapen = errors.filter(isAboutShape);
   const isNested = ({ path }: ManifestProblem): boolean =>
