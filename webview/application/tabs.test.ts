@@ -125,9 +125,9 @@ test('each tab has a dot for its own problems, except in a drill, and a stopped 
   );
   expect([troubledTabs(view.state), captionOf(view.state).offer]).toEqual([
     ['cluster', 'application'],
-    { label: 'Show in Architecture', tab: 'cluster' },
+    { label: 'Show in Architecture', do: 'visitArchitecture' },
   ]);
-  view.conductor.accept({ tab: 'cluster' });
+  view.conductor.accept({ do: 'visitArchitecture' });
   await view.receive({ type: 'lesson', strip: task('Drill', { hidesCauses: true }) });
   expect([shownTab(view.state), troubledTabs(view.state)]).toEqual(['cluster', []]);
 });

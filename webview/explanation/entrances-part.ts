@@ -18,9 +18,9 @@ export function entranceOffers(entrances: readonly Entrance[]): readonly Offer[]
   if (fits)
     return entrances.flatMap((entrance) => offersFor(entrance, `Open ${entrance.label}`, `Send to ${entrance.label}`));
   const { object } = first;
-  const send = { label: `${ACTION_NAMES.sendPacket}…`, command: 'sendPacket', object } as const;
+  const send = { label: `${ACTION_NAMES.sendPacket}…`, do: 'runCommand', command: 'sendPacket', object } as const;
   return entrances.some(({ canOpen }) => canOpen)
-    ? [{ label: `${ACTION_NAMES.openApp}…`, command: 'openApp', object }, send]
+    ? [{ label: `${ACTION_NAMES.openApp}…`, do: 'runCommand', command: 'openApp', object }, send]
     : [send];
 }
 
@@ -39,6 +39,7 @@ export function entrancesPart(entrances: readonly Entrance[], actions: UserActio
 function offersFor(entrance: Entrance, open: string, send: string) {
   const offer = (label: string, command: 'openApp' | 'sendPacket') => ({
     label,
+    do: 'runCommand' as const,
     command,
     entrance,
     object: entrance.object,

@@ -115,7 +115,7 @@ function storyOf(player: FilmPlayer, { film, state }: ShownFilm, act: FilmAct, f
   const { index, acts, mode } = player;
   const { verdict } = act;
   const demand = act.demand === '' || form === 'brief' ? '' : ` ${plain(act.demand).replace(/\.$/, '')}.`;
-  const improve: Offer = { label: 'Improve my files', icon: 'edit', film: 'edit' };
+  const improve: Offer = { label: 'Improve my files', icon: 'edit', do: 'film', action: 'edit' };
   if (verdict.type === 'failed' && player.hasReachedFailure) {
     const heading = `**Act ${index + 1} didn’t pass.**${demand}`;
     const sentence =
@@ -128,9 +128,14 @@ function storyOf(player: FilmPlayer, { film, state }: ShownFilm, act: FilmAct, f
   if (mode === 'ended')
     return {
       ...told,
-      offers: [state === 'failed' ? improve : { label: 'Watch again', icon: 'replay', film: 'again' }],
+      offers: [state === 'failed' ? improve : { label: 'Watch again', icon: 'replay', do: 'film', action: 'again' }],
     };
-  const skip: Offer = { label: form === 'full' ? 'Skip to the result' : 'Skip', icon: 'skip', film: 'skip' };
+  const skip: Offer = {
+    label: form === 'full' ? 'Skip to the result' : 'Skip',
+    icon: 'skip',
+    do: 'film',
+    action: 'skip',
+  };
   return {
     ...told,
     note: player.isWaiting ? 'The check is still running…' : undefined,

@@ -3,24 +3,26 @@ import type { CardAction } from '../../lab-cluster/pictures/inside/box-types.ts'
 import type { Offer } from '../store/caption.ts';
 import type { IconName } from '../theme/icons.ts';
 
-/** By the field that names the operation. */
-const offerIcons: Readonly<Record<string, IconName>> = {
-  manifest: 'edit',
-  ask: 'edit',
-  box: 'inside',
+const offerIcons: Readonly<Partial<Record<Offer['do'], IconName>>> = {
+  openManifest: 'edit',
+  showField: 'edit',
+  applyAgain: 'edit',
+  openRejected: 'edit',
+  openBox: 'inside',
   whatIf: 'fork',
   tryEdit: 'fork',
-  packet: 'globe',
-  tour: 'globe',
-  command: 'globe',
-  failedAt: 'search',
-  fault: 'power',
-  stop: 'power',
-  restart: 'reload',
-  repair: 'undo',
-  report: 'text',
+  sendRequest: 'globe',
+  playRequest: 'globe',
+  runCommand: 'globe',
+  showFailedRequest: 'search',
+  applyFault: 'power',
+  stopProcess: 'power',
+  restartProcess: 'reload',
+  repairFault: 'undo',
+  showFaultReport: 'text',
 };
 
+/** By the field that names the action. */
 const boxIcons: Readonly<Record<string, IconName>> = {
   fault: 'bolt',
   requests: 'bolt',
@@ -34,13 +36,9 @@ const boxIcons: Readonly<Record<string, IconName>> = {
 
 export function iconOf(offer: Offer): IconName {
   if (offer.icon !== undefined) return offer.icon;
-  return 'cardAction' in offer ? iconInBox(offer.cardAction) : (lookUp(offerIcons, offer) ?? 'run');
+  return offer.do === 'cardAction' ? iconInBox(offer.action) : (offerIcons[offer.do] ?? 'run');
 }
 
 function iconInBox(action: CardAction): IconName {
-  return action.icon ?? lookUp(boxIcons, action) ?? 'edit';
-}
-
-function lookUp(icons: Readonly<Record<string, IconName>>, operation: object): IconName | undefined {
-  return Object.entries(icons).find(([field]) => field in operation)?.[1];
+  return action.icon ?? Object.entries(boxIcons).find(([field]) => field in action)?.[1] ?? 'edit';
 }

@@ -13,6 +13,7 @@ import type { ViewState } from '../store/view-state.ts';
 import { addStyles } from '../theme/styles.ts';
 import { paintedSvg } from './box-picture.ts';
 import styles from './box-lanes.css' with { type: 'text' };
+import type { Operation } from '../store/operation.ts';
 
 @customElement('kl-lanes')
 export class BoxLanes extends ViewElement {
@@ -54,11 +55,11 @@ export class BoxLanes extends ViewElement {
     const left = this.painted.scale.right + 3 * nearPx;
     return html`<button class="absolute lane-link" aria-label=${label} title=${label}
       .style=${`left:${left}px;top:${box.y + box.height - 24}px;width:${box.x + box.width - left}px;height:24px`}
-      @click=${() => this.conductor.accept({ failedAt: action.object, nearUs: action.nearUs })}></button>`;
+      @click=${() => this.conductor.accept({ do: 'showFailedRequest', object: action.object, nearUs: action.nearUs })}></button>`;
   }
 
   /** The cross of a failed request under the pointer. */
-  #failureAt({ clientX, offsetY }: PointerEvent): { readonly failedAt: string; readonly nearUs: number } | undefined {
+  #failureAt({ clientX, offsetY }: PointerEvent): Operation | undefined {
     const { parts, scale } = this.painted;
     const { failuresAt, id, marks = [] } = this.lanes.lanes.find((lane) => lane.failuresAt !== undefined) ?? {};
     const row = parts.find((part) => part.id === `lane/${id}`)?.box;
@@ -66,7 +67,7 @@ export class BoxLanes extends ViewElement {
       return undefined;
     const x = clientX - this.getBoundingClientRect().left + this.scrollLeft;
     const mark = marks.find(({ kind, atUs }) => kind === 'kill' && Math.abs(xOfTime(scale, atUs) - x) <= nearPx + 1);
-    return mark && { failedAt: failuresAt, nearUs: mark.atUs };
+    return mark && { do: 'showFailedRequest', object: failuresAt, nearUs: mark.atUs };
   }
 
   /** The name of a probe's lane stands for the probe. A limit of the chart opens its What if. */

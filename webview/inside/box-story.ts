@@ -63,12 +63,19 @@ function actionsOf({ goal }: ViewState, { kind, point }: Box): readonly CardActi
 
 function offerOf(cardAction: CardAction): Offer {
   const { label, effect = label } = cardAction;
-  return { label, tooltip: effect, cardAction };
+  return { label, tooltip: effect, do: 'cardAction', action: cardAction };
 }
 
 function whatIfOffers(box: Box): readonly Offer[] {
   const hasFields = box.kind === 'pod' || (box.kind === 'workload' && box.object !== box.autoscaler);
   return hasFields
-    ? [{ label: 'What if…', tooltip: 'Run this again on a copy, with one field changed', whatIf: 'choose' }]
+    ? [
+        {
+          label: 'What if…',
+          tooltip: 'Run this again on a copy, with one field changed',
+          do: 'whatIf',
+          action: 'choose',
+        },
+      ]
     : [];
 }

@@ -22,7 +22,7 @@ export function knownBody(
   conductor: Conductor,
 ): unknown {
   const row = (sign: unknown, { text, field }: KnownFact, line = '') => {
-    const link = lineLink(line, () => conductor.accept({ ask: { type: 'showField', place: field, purpose: 'look' } }));
+    const link = lineLink(line, () => conductor.accept({ do: 'showField', place: field, purpose: 'look' }));
     return html`<li>${sign}<div class="report-row"><p>${rich(text)}</p>${link}</div></li>`;
   };
   const ofHops = hops.map((hop, index) =>

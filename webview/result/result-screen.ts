@@ -61,7 +61,7 @@ function withWayBack(screen: Screen, { view, conductor }: ScreenContext, title: 
   if (view.preview !== undefined || !view.hasPicture) return screen;
   if (trail.length > 0 || story.isSelection || story.problem !== undefined || story.tone === 'bad')
     return { ...screen, menu: [{ label, act: conductor.showResult }, ...menu] };
-  return { ...screen, story: { ...story, offers: [{ label, icon: 'text', run: 'showResult' }, ...story.offers] } };
+  return { ...screen, story: { ...story, offers: [{ label, icon: 'text', do: 'showResult' }, ...story.offers] } };
 }
 
 function folderLabel(title: string): string {

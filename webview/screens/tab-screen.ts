@@ -80,7 +80,7 @@ export function previewScreen(
   const apply: Offer = {
     label: objectCount === 1 ? 'Apply' : `Apply ${count(objectCount)} objects`,
     icon: 'play',
-    run: 'applyPreview',
+    do: 'applyPreview',
   };
   const isSelection = view.subject.kind === 'preview' && view.subject.selected !== '';
   return {
@@ -143,7 +143,7 @@ function withFaultyField({ view, conductor }: ScreenContext, story: Story): Stor
   const place = step && faultyFieldOf(step, view.picture);
   const found = conductor.fieldLines.of(place);
   if (place === undefined || found === undefined) return story;
-  const edit: Offer = { label: `Edit ${found.file}`, ask: { type: 'showField', place, purpose: 'edit' } };
+  const edit: Offer = { label: `Edit ${found.file}`, do: 'showField', place, purpose: 'edit' };
   return { ...story, source: `${found.file}, line ${found.line}`, offers: [edit, ...story.offers] };
 }
 

@@ -28,14 +28,16 @@ export function withFailingCalls(view: ViewData, caption: Caption): Caption {
 /** The problem on the card may have nothing to do with the calls that fail. */
 export function withFailedRequest(view: ViewData, caption: Caption): Caption {
   const application = knownApplication(view);
-  if (application === undefined || (caption.offer !== undefined && 'failedAt' in caption.offer)) return caption;
+  if (application === undefined || caption.offer?.do === 'showFailedRequest') return caption;
   const offer = failureOffer(view, failingCalls(application.diagram, application.traffic)[0]);
   return offer === undefined ? caption : { ...caption, links: [...(caption.links ?? []), offer] };
 }
 
 /** Only steady traffic keeps the paths of its failures. */
 function failureOffer({ picture }: ViewData, call: FailingCall | undefined): Offer | undefined {
-  return call && picture.trafficTo?.length ? { label: 'Show a failed request', failedAt: call.to.key } : undefined;
+  return call && picture.trafficTo?.length
+    ? { label: 'Show a failed request', do: 'showFailedRequest', object: call.to.key }
+    : undefined;
 }
 
 /**
@@ -95,7 +97,7 @@ export function withApplication(view: ViewData, problem: Notice, caption: Captio
   const application = shownApplication(view);
   if (application === undefined || problem.isRefusal === true) return caption;
   if (isMachinery(problem.object)) {
-    return { ...caption, offer: caption.offer ?? { label: 'Show in Architecture', tab: 'cluster' } };
+    return { ...caption, offer: caption.offer ?? { label: 'Show in Architecture', do: 'visitArchitecture' } };
   }
   const note = noteOf(application.diagram, problem);
   const repair =
@@ -153,8 +155,8 @@ export function trafficOffer(view: ViewData, object: string): Offer | undefined 
     return undefined;
   const isRunning = view.picture.trafficTo?.includes(object) === true;
   return isRunning
-    ? { label: ACTION_NAMES.stopTraffic, command: 'stopTraffic', object }
-    : { label: ACTION_NAMES.sendTraffic, command: 'sendTraffic', object };
+    ? { label: ACTION_NAMES.stopTraffic, do: 'runCommand', command: 'stopTraffic', object }
+    : { label: ACTION_NAMES.sendTraffic, do: 'runCommand', command: 'sendTraffic', object };
 }
 
 function callers(calls: readonly FailingCall[]): string {

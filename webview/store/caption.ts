@@ -1,15 +1,10 @@
 // The caption, which the card shows: one sentence about what happened, its evidence, and what the user can do from
 // there.
-import type { PacketOrder, SpanId } from '../../lab-cluster/index.ts';
-import type { FaultWish, FromView, ObjectCommand, Source } from '../protocol.ts';
 import type { IconName } from '../theme/icons.ts';
 import type { Evidence, EvidenceCell, Flow, PartKind } from '../../lab-cluster/pictures/flow-types.ts';
-import type { BoxAddress, CardAction } from '../../lab-cluster/pictures/inside/box-types.ts';
-import type { EditQuestion } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
-import type { Switches } from './view-data.ts';
 import type { AnswerLink } from '../../lab-cluster/base/text/answer-links.ts';
 import { type Remedy, stepCommand } from '../../lab-cluster/base/text/remedy.ts';
-import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
+import type { Operation, Repair } from './operation.ts';
 
 export interface Caption {
   readonly icon: IconName;
@@ -66,63 +61,12 @@ export interface Cell extends EvidenceCell {
 
 export type Offer = Operation & { readonly label: string; readonly tooltip?: string; readonly icon?: IconName };
 
-export type FilmOffer = 'skip' | 'again' | 'edit';
-
-/** What a button does. */
-export type Operation =
-  | { readonly packet: PacketOrder }
-  /** Sends a packet and plays its steps. */
-  | { readonly tour: PacketOrder }
-  /** Opens the last failed request of steady traffic that passed this object. */
-  | { readonly failedAt: string; readonly nearUs?: number }
-  /** Opens the replay that has this span, at its step. */
-  | { readonly trace: SpanId }
-  /** Folds or unfolds the routine first steps of the replay. */
-  | { readonly opening: 'toggle' }
-  /** Plays an action. */
-  | { readonly replay: SpanId }
-  | { readonly command: ObjectCommand; readonly object: string; readonly entrance?: Entrance }
-  /** Shows the Architecture picture for as long as the subject lasts. */
-  | { readonly tab: 'cluster' }
-  | { readonly manifest: Repair }
-  /** The editor does it. */
-  | {
-      readonly ask: Extract<
-        FromView,
-        { readonly type: 'remedy' | 'applyAgain' | 'openRejected' | 'showField' | 'addPart' }
-      >;
-    }
-  | { readonly fault: FaultWish }
-  /** These two take the id of a fault. */
-  | { readonly repair: number | 'all' }
-  | { readonly report: number }
-  | { readonly switches: Switches }
-  | { readonly film: FilmOffer }
-  | { readonly run: 'takeFirstStep' | 'startCluster' | 'applyPreview' | 'showResult' }
-  | { readonly box: BoxAddress }
-  /** The open box has offered it. */
-  | { readonly cardAction: CardAction }
-  | { readonly whatIf: 'choose' | 'run' | 'back' | 'keep' | 'closeEdit' }
-  /** In a lesson, the learner should look for the cause first. */
-  | { readonly tryEdit: EditQuestion; readonly isInLesson?: boolean }
-  /** These two take the name of a process. */
-  | { readonly stop: string }
-  | { readonly restart: string };
-
-export interface Repair {
-  readonly object: string;
-  /** The file that the object was applied from, if the view knows it. */
-  readonly source: Pick<Source, 'file'> | undefined;
-  /** The line of the file that can solve the problem. */
-  readonly line: number;
-}
-
 /** A caption without facts. */
 export const plainCaption = { tone: '', saw: '', decided: '', wrote: '' } as const;
 
 /** Offers to restart a process that is down. */
 export function restartOffer(process: string): Offer {
-  return { label: 'Restart', restart: process };
+  return { label: 'Restart', do: 'restartProcess', process };
 }
 
 export function withRemedy(caption: Caption, remedy: Remedy | undefined): Caption {
@@ -135,6 +79,7 @@ export function remedyOffer(remedy: Remedy): Offer {
     label: remedy.label,
     tooltip: remedy.steps.map(stepCommand).join('\n'),
     icon: 'bolt',
-    ask: { type: 'remedy', remedy },
+    do: 'remedy',
+    remedy,
   };
 }

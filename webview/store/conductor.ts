@@ -15,7 +15,7 @@ import type { FilmRequest } from '../../lab-cluster/pictures/film/film-types.ts'
 import { bookmark, continueFromHere, goToBookmark, type History, undo } from './history.ts';
 import type { HostLink } from './host-link.ts';
 import { Poller } from './poller.ts';
-import type { Operation, Repair } from './caption.ts';
+import type { EditorOperation, Operation, Repair } from './operation.ts';
 import { overviewText, verdictCounts } from './attention.ts';
 import { clusterNow, withoutReports } from './reduce.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
@@ -237,7 +237,6 @@ export class Conductor implements UserActions {
   readonly chooseTab = (tab: Tab | 'file'): void => this.#store.dispatch({ do: 'tab', tab });
 
   readonly setDrawing = (part: Partial<ViewData['drawing']>): void => this.#store.dispatch({ do: 'drawing', part });
-  readonly applyPreview = (): void => this.#host.send({ type: 'applyPreview' });
   readonly closePreview = (): void => this.#store.dispatch({ do: 'preview', preview: undefined });
   readonly openFile = (file: string, line: number): void => this.#host.send({ type: 'openFile', file, line });
   readonly savePicture = (): void => {
@@ -434,32 +433,73 @@ export class Conductor implements UserActions {
   };
 
   readonly accept = (offer: Operation): void => {
-    // Only that picture counts the answers.
-    if ('command' in offer && offer.command === 'sendTraffic') this.chooseTab('application');
-    if ('packet' in offer) this.sendPacket(offer.packet);
-    else if ('tour' in offer)
-      this.#host.call('packet', offer.tour).then(this.#showPacket).then(this.replay).catch(this.#fail);
-    else if ('trace' in offer) this.showTrace(offer.trace);
-    else if ('replay' in offer) this.replays.play(offer.replay);
-    else if ('opening' in offer) this.replays.toggleOpening();
-    else if ('command' in offer) this.enter(offer.object, offer.command, offer.entrance);
-    else if ('tab' in offer) this.#store.dispatch({ do: 'visit' });
-    else if ('failedAt' in offer) this.#showFailedRequest(offer.failedAt, offer.nearUs).catch(this.#fail);
-    else if ('manifest' in offer) this.repair(offer.manifest);
-    else if ('ask' in offer) this.#host.send(offer.ask);
-    else if ('fault' in offer) this.applyFault(offer.fault);
-    else if ('repair' in offer) this.repairFault(offer.repair);
-    else if ('report' in offer) this.reportFault(offer.report);
-    else if ('switches' in offer) this.setSwitches(offer.switches);
-    else if ('film' in offer) this.films.accept?.(offer.film);
-    else if ('run' in offer) this[offer.run]();
-    else if ('box' in offer) this.boxes.open(offer.box);
-    else if ('cardAction' in offer) this.boxes.cardAction(offer.cardAction);
-    else if ('whatIf' in offer) this.boxes.whatIfs[offer.whatIf]();
-    else if ('tryEdit' in offer) this.boxes.whatIfs.tryEdit(offer.tryEdit);
-    else if ('stop' in offer) this.kill(offer.stop);
-    else this.restart(offer.restart);
+    switch (offer.do) {
+      case 'sendRequest':
+        return this.sendPacket(offer.order);
+      case 'playRequest':
+        return void this.#host.call('packet', offer.order).then(this.watchRequest).catch(this.#fail);
+      case 'showFailedRequest':
+        return void this.#showFailedRequest(offer.object, offer.nearUs).catch(this.#fail);
+      case 'showTrace':
+        return this.showTrace(offer.span);
+      case 'toggleOpening':
+        return this.replays.toggleOpening();
+      case 'replay':
+        return this.replays.play(offer.root);
+      case 'visitArchitecture':
+        return this.#store.dispatch({ do: 'visit' });
+      case 'showAllParts':
+        return this.setSwitches({ showsAllParts: true });
+      case 'showResult':
+        return this.showResult();
+      case 'film':
+        return this.films.accept?.(offer.action);
+      case 'openBox':
+        return this.boxes.open(offer.address);
+      case 'cardAction':
+        return this.boxes.cardAction(offer.action);
+      case 'whatIf':
+        return this.boxes.whatIfs[offer.action]();
+      case 'tryEdit':
+        return this.boxes.whatIfs.tryEdit(offer.question);
+      case 'stopProcess':
+        return this.kill(offer.process);
+      case 'restartProcess':
+        return this.restart(offer.process);
+      default:
+        return this.#askEditor(offer);
+    }
   };
+
+  #askEditor(offer: EditorOperation): void {
+    switch (offer.do) {
+      case 'runCommand':
+        // Only the Application picture counts the answers.
+        if (offer.command === 'sendTraffic') this.chooseTab('application');
+        return this.enter(offer.object, offer.command, offer.entrance);
+      case 'openManifest':
+        return this.repair(offer.repair);
+      case 'showField':
+        return this.#host.send({ type: 'showField', place: offer.place, purpose: offer.purpose });
+      case 'remedy':
+        return this.#host.send({ type: 'remedy', remedy: offer.remedy });
+      case 'addPart':
+        return this.#host.send({ type: 'addPart', part: offer.part });
+      case 'applyFault':
+        return this.applyFault(offer.wish);
+      case 'repairFault':
+        return this.repairFault(offer.id);
+      case 'showFaultReport':
+        return this.reportFault(offer.id);
+      case 'takeFirstStep':
+        return this.takeFirstStep();
+      case 'applyAgain':
+      case 'openRejected':
+      case 'startCluster':
+      case 'applyPreview':
+        return this.#host.send({ type: offer.do });
+    }
+  }
 
   readonly #showPacket = (walk: PacketWalk): void => {
     this.boxes.whatIfs.closeEdit();
@@ -500,7 +540,6 @@ export class Conductor implements UserActions {
   readonly openLesson = (): void => this.#host.send({ type: 'openLesson' });
   readonly answerLesson = (choice: number): void => this.#host.send({ type: 'answerLesson', choice });
   readonly copy = (text: string): void => this.#host.send({ type: 'copy', text });
-  readonly startCluster = (): void => this.#host.send({ type: 'startCluster' });
   readonly applyFault = (wish: FaultWish): void => this.#host.send({ type: 'applyFault', wish });
   readonly repairFault = (id: number | 'all'): void => this.#host.send({ type: 'repairFault', id });
   readonly reportFault = (id: number): void => this.#host.send({ type: 'showFaultReport', id });

@@ -1,6 +1,6 @@
 // Connects the film on screen with the extension, and with the player, whose code loads with the first film.
 import type { FilmWish, ToView } from '../protocol.ts';
-import type { FilmOffer } from './caption.ts';
+import type { FilmOffer } from './operation.ts';
 import type { HostLink } from './host-link.ts';
 import type { ViewStore } from './view-store.ts';
 

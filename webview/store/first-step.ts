@@ -3,7 +3,7 @@ import type { FirstStep } from '../protocol.ts';
 import type { Offer } from './caption.ts';
 
 export function firstOffer(step: FirstStep): Offer {
-  const offer = { tooltip: firstAdvice(step), run: 'takeFirstStep' } as const;
+  const offer = { tooltip: firstAdvice(step), do: 'takeFirstStep' } as const;
   if (step.kind === 'openSample') return { ...offer, label: 'Open the sample', icon: 'file' };
   return { ...offer, label: step.kind === 'applyFile' ? 'Apply File' : 'Apply Folder', icon: 'play' };
 }

@@ -19,7 +19,7 @@ test('the card of an old problem opens its pod and replays the newest action, wh
   const view = { ...viewOf(cluster), flow };
   expect(captionOf(view)).toMatchObject({
     tone: 'bad',
-    links: [{ label: 'What if?' }, { label: 'Replay your action', replay: flow.root }],
+    links: [{ label: 'What if?' }, { label: 'Replay your action', do: 'replay', root: flow.root }],
   });
   expect(captionOf(view).note, 'the card tells only one story').toBeUndefined();
   expect(boxOfCard(view)).toEqual({ kind: 'pod', name: 'default/old' });

@@ -298,6 +298,10 @@ function serviceOutcome({ services }: Picture, object: string): Caption | undefi
     icon: 'balancer',
     tone: readyEndpoints > 0 && !isPending ? 'ok' : '',
     text: `**Service ${name}** ${text}${isPending ? ' It has no external address yet.' : ''}`,
-    offer: { label: ACTION_NAMES.sendPacket, packet: { service: `${namespace}/${name}`, browser: 'page' } },
+    offer: {
+      label: ACTION_NAMES.sendPacket,
+      do: 'sendRequest',
+      order: { service: `${namespace}/${name}`, browser: 'page' },
+    },
   };
 }

@@ -63,7 +63,7 @@ describe('the caption', () => {
     served.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/services', body } });
     served.runToIdle(60_000_000);
     const order = { service: 'default/shop', browser: 'page' };
-    expect(captionOf(viewOf(served)).offer).toEqual({ label: 'Send Request', packet: order });
+    expect(captionOf(viewOf(served)).offer).toEqual({ label: 'Send Request', do: 'sendRequest', order });
   });
 
   it.each([
@@ -83,7 +83,7 @@ describe('the caption', () => {
     const walk = await send({ service: 'default/shop' });
     const offer = insideOffer(walk, viewOf(served));
     expect(offer?.label).toMatch(label);
-    expect(offer && 'packet' in offer && (await send(offer.packet)).outcome).toBe('answered');
+    expect(offer?.do === 'sendRequest' && (await send(offer.order)).outcome).toBe('answered');
   });
 
   it('describes the current state of a Service, not its first rules', () => {
@@ -124,10 +124,10 @@ describe('the caption', () => {
     broken.apply({ type: 'kill', process: 'kube-scheduler' });
     broken.runToIdle(60_000_000);
     const state = viewOf(broken);
-    const offer = { label: expect.stringContaining('kube-scheduler'), repair: 1 };
+    const offer = { label: expect.stringContaining('kube-scheduler'), do: 'repairFault', id: 1 };
     expect(captionOf(state)).toMatchObject({
       text: 'You stopped the **Scheduler**: new pods get no node.',
-      links: [offer, { report: 1 }],
+      links: [offer, { do: 'showFaultReport', id: 1 }],
     });
     const selection = { kind: 'component', component: 'kube-scheduler' } as const;
     expect(captionOf(reduce(state, { do: 'select', selection })).offer).toEqual(offer);

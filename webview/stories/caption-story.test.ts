@@ -6,7 +6,7 @@ import { insideOffer, storyOf } from './caption-story.ts';
 const inFile = { object: 'services/shop/web', source: { file: 'web.yaml' }, line: 9 };
 const withoutFile = { ...inFile, source: undefined };
 const remedy = remedyOffer({ label: 'Roll back', steps: [] });
-const replay = { label: 'Replay', replay: 1 };
+const replay = { label: 'Replay', do: 'replay', root: 1 } as const;
 const inside = insideOffer({ kind: 'pod', name: 'shop/web' });
 
 test.each<[string, Partial<Caption>, readonly string[]]>([
@@ -17,15 +17,15 @@ test.each<[string, Partial<Caption>, readonly string[]]>([
   ],
   [
     'the faulty line',
-    { repair: inFile, offer: { label: 'Show', failedAt: '' } },
+    { repair: inFile, offer: { label: 'Show', do: 'showFailedRequest', object: '' } },
     ['Edit web.yaml', 'Show', 'Look Inside'],
   ],
   [
     'the repair of a fault',
     {
       links: [
-        { label: 'Report', report: 1 },
-        { label: 'Switch on', repair: 1 },
+        { label: 'Report', do: 'showFaultReport', id: 1 },
+        { label: 'Switch on', do: 'repairFault', id: 1 },
       ],
     },
     ['Switch on', 'Look Inside', 'Report'],

@@ -3,7 +3,8 @@ import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
 import { PARTS } from '../../lab-cluster/pictures/part-table.ts';
 import type { Sign, Story } from '../frame/story.ts';
-import type { Caption, Offer, Repair } from '../store/caption.ts';
+import type { Caption, Offer } from '../store/caption.ts';
+import type { Repair } from '../store/operation.ts';
 import { markedText } from '../store/steps.ts';
 import { factCells } from './fact-cells.ts';
 
@@ -29,7 +30,7 @@ export function storyOf(caption: Caption, inside?: Offer): Story {
 }
 
 export function insideOffer(box: BoxAddress | undefined, label = ACTION_NAMES.lookInside): Offer | undefined {
-  return box && { label, tooltip: `Look inside the ${box.kind}`, box };
+  return box && { label, tooltip: `Look inside the ${box.kind}`, do: 'openBox', address: box };
 }
 
 /** A replay begins with what its action has changed. The sentence of the step then becomes the evidence. */
@@ -62,8 +63,8 @@ function offersOf({ repair, offer, links = [] }: Caption, inside: Offer | undefi
   const groups = [
     all.filter(isRepair),
     [repair?.source && file],
-    all.filter((each) => 'ask' in each),
-    offer !== undefined && 'replay' in offer ? [offer] : [],
+    all.filter(continuesWork),
+    offer?.do === 'replay' ? [offer] : [],
     all.filter((each) => !canWait(each)),
     [inside, file],
     all,
@@ -73,15 +74,21 @@ function offersOf({ repair, offer, links = [] }: Caption, inside: Offer | undefi
 
 function fileOffer(repair: Repair): Offer {
   const { source, line } = repair;
-  if (source === undefined) return { label: ACTION_NAMES.openYaml, manifest: repair };
-  return { label: `Edit ${source.file}`, tooltip: `Open ${source.file} at line ${line}`, manifest: repair };
+  if (source === undefined) return { label: ACTION_NAMES.openYaml, do: 'openManifest', repair };
+  return { label: `Edit ${source.file}`, tooltip: `Open ${source.file} at line ${line}`, do: 'openManifest', repair };
 }
 
 function isRepair(offer: Offer): boolean {
-  return 'repair' in offer || 'restart' in offer || ('ask' in offer && offer.ask.type === 'remedy');
+  return offer.do === 'repairFault' || offer.do === 'restartProcess' || offer.do === 'remedy';
+}
+
+/** These continue the user's own work: an edit, an Apply, or the construction of a cluster. */
+function continuesWork(offer: Offer): boolean {
+  return ['showField', 'applyAgain', 'openRejected', 'addPart'].includes(offer.do);
 }
 
 /** A look back, or breaking something, is never more urgent than a look inside. */
 function canWait(offer: Offer): boolean {
-  return 'replay' in offer || 'report' in offer || 'stop' in offer || ('tryEdit' in offer && offer.isInLesson === true);
+  if (offer.do === 'tryEdit') return offer.isInLesson === true;
+  return offer.do === 'replay' || offer.do === 'showFaultReport' || offer.do === 'stopProcess';
 }

@@ -45,7 +45,7 @@ export function componentCaption(view: ViewData, name: string, explanation: Expl
         ? undefined
         : fault === undefined
           ? processOffer(view, row)
-          : { label: fault.repair, repair: fault.id },
+          : { label: fault.repair, do: 'repairFault', id: fault.id },
   };
   return kind === 'etcd' ? { ...caption, ...etcdState(view, name) } : caption;
 }
@@ -116,6 +116,6 @@ function etcdState({ picture }: ViewData, name: string): Partial<Caption> {
 function processOffer({ picture }: ViewData, row: ReturnType<typeof actingRow>): Offer | undefined {
   if (row === undefined || row.name === 'kubectl') return undefined;
   const isInstance = isStaticInstance(picture.components, row.name);
-  if (row.up) return { label: isInstance ? `Stop it on ${row.host}` : 'Stop it', stop: row.name };
+  if (row.up) return { label: isInstance ? `Stop it on ${row.host}` : 'Stop it', do: 'stopProcess', process: row.name };
   return isInstance ? undefined : restartOffer(row.name);
 }

@@ -7,7 +7,7 @@ import { captionOf } from '../store/subject.ts';
 
 test('bare machines offer their first part, except beside a lesson', () => {
   const view = viewOf(bootedCluster({ preset: 'bare' }));
-  const offer = { label: 'Add etcd', ask: { type: 'addPart', part: 'etcd' } };
+  const offer = { label: 'Add etcd', do: 'addPart', part: 'etcd' };
   expect(captionOf(view)).toMatchObject({
     text: 'This cluster still needs **etcd**.',
     note: '0 of 8 parts added',

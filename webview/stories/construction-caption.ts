@@ -28,7 +28,7 @@ export function shownConstruction(view: ViewData): Construction | undefined {
 /** In a lesson or an exam, the task says what to do. */
 export function constructionCaption({ lesson }: ViewData, construction: Construction): Caption {
   const { sentence, evidence, progress, action } = constructionStory(construction);
-  const ask = { type: 'addPart', part: construction.missing } as const;
+  const add = { do: 'addPart', part: construction.missing } as const;
   const tooltip = `Runs in the terminal:\n${construction.commands.join('\n')}`;
   return {
     ...plainCaption,
@@ -37,6 +37,6 @@ export function constructionCaption({ lesson }: ViewData, construction: Construc
     text: markedText(sentence),
     evidence: { cells: evidence },
     note: progress,
-    offer: action === undefined || lesson !== undefined ? undefined : { label: action, tooltip, icon: 'plus', ask },
+    offer: action === undefined || lesson !== undefined ? undefined : { label: action, tooltip, icon: 'plus', ...add },
   };
 }

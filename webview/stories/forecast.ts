@@ -28,8 +28,8 @@ function faultCaption(view: ViewData, fault: FaultMark, caption: Caption): Capti
     ...caption,
     badge: fault.fault === 'switch-off' ? 'power' : 'bolt',
     links: [
-      { label: fault.repair, repair: fault.id },
-      { label: 'Show the report', report: fault.id },
+      { label: fault.repair, do: 'repairFault', id: fault.id },
+      { label: 'Show the report', do: 'showFaultReport', id: fault.id },
     ],
   };
   const ago = (sinceUs: number) => ({ text: `${minutes(nowOf(view) - sinceUs)} ago`, isDue: false });

@@ -48,7 +48,7 @@ export function withReplay({ flow }: ViewData, caption: Caption): Caption {
   if (flow === undefined || flow.steps.length < 2) return caption;
   return {
     ...caption,
-    links: [...(caption.links ?? []), { label: replayLabel(flow), tooltip: flow.title, replay: flow.root }],
+    links: [...(caption.links ?? []), { label: replayLabel(flow), tooltip: flow.title, do: 'replay', root: flow.root }],
   };
 }
 
@@ -80,8 +80,8 @@ function taughtCaption({ lesson, showsAllParts, flow }: ViewData, caption: Capti
       parts.at(-1) === 'pod' && { text: '**From your command to a pod**' }),
     evidence: { cells },
     note: 'The faint parts are at work too. Later lessons explain them.',
-    ...(flow?.steps.length && { offer: { label: 'Replay', tooltip: flow.title, replay: flow.root } }),
-    links: [{ label: 'Show all parts', switches: { showsAllParts: true } }],
+    ...(flow?.steps.length && { offer: { label: 'Replay', tooltip: flow.title, do: 'replay', root: flow.root } }),
+    links: [{ label: 'Show all parts', do: 'showAllParts' }],
   };
 }
 
@@ -125,7 +125,8 @@ function replayOffer(view: ViewData): Offer | undefined {
     return {
       label: replayLabel(flow),
       tooltip: `Follow the ${flow.steps.length} steps of ${flow.title}`,
-      replay: flow.root,
+      do: 'replay',
+      root: flow.root,
     };
   const isNew = lesson === undefined && !picture.loops.some(isOwn);
   // The empty Application picture has this button itself.
@@ -140,11 +141,19 @@ function entranceOffers(view: ViewData, caption: Caption): readonly (Offer | und
   const { object } = entrance;
   const isService = object.startsWith('services/');
   const tooltip = `Through ${isService ? 'Service' : routeKindOf(object)} ${nameOf(object)}`;
-  const page: Offer = { label: ACTION_NAMES.openApp, tooltip, icon: 'external', command: 'openApp', object, entrance };
+  const page: Offer = {
+    label: ACTION_NAMES.openApp,
+    tooltip,
+    icon: 'external',
+    do: 'runCommand',
+    command: 'openApp',
+    object,
+    entrance,
+  };
   if (isService) return [request, page];
   if (trafficTo?.includes(object))
-    return [{ label: ACTION_NAMES.stopTraffic, tooltip, command: 'stopTraffic', object }, page];
-  return [page, { label: ACTION_NAMES.sendTraffic, tooltip, command: 'sendTraffic', object }];
+    return [{ label: ACTION_NAMES.stopTraffic, tooltip, do: 'runCommand', command: 'stopTraffic', object }, page];
+  return [page, { label: ACTION_NAMES.sendTraffic, tooltip, do: 'runCommand', command: 'sendTraffic', object }];
 }
 
 function routeKindOf(object: string): string {
@@ -161,7 +170,7 @@ export function requestOffer(view: ViewData): Offer | undefined {
   const service = main ?? own.find(({ externalIp }) => externalIp !== '') ?? own[0];
   if (service === undefined || view.goal.at === 'past') return undefined;
   const order = { service: `${service.namespace}/${service.name}`, browser: 'page' } as const;
-  const operation = shownTab(view) === 'cluster' ? { tour: order } : { packet: order };
+  const operation = { do: shownTab(view) === 'cluster' ? 'playRequest' : 'sendRequest', order } as const;
   return { label: ACTION_NAMES.sendPacket, tooltip: `To Service ${service.name}`, ...operation };
 }
 
@@ -179,5 +188,5 @@ function nodeOffer({ picture, lesson }: ViewData): Offer | undefined {
 }
 
 function switchOff(target: string) {
-  return { fault: { fault: 'switch-off', target, parameters: {} } };
+  return { do: 'applyFault', wish: { fault: 'switch-off', target, parameters: {} } } as const;
 }

@@ -9,7 +9,7 @@ const STARTING = '**Your cluster is starting.**';
 const busy = { tone: 'plain', sign: { icon: 'clock' }, offers: [] } as const;
 
 export function startStory({ lab, firstStep, isClusterExpected }: ViewData): Story {
-  const start = { label: 'Start a 3-node cluster', run: 'startCluster' } as const;
+  const start = { label: 'Start a 3-node cluster', do: 'startCluster' } as const;
   const hasFiles = firstStep.kind !== 'openSample';
   if (lab === undefined || lab?.phase === 'running') return { ...busy, sentence: 'Connecting to the cluster…' };
   if (lab === null && isClusterExpected) return { ...busy, sentence: STARTING };
@@ -28,7 +28,7 @@ export function startStory({ lab, firstStep, isClusterExpected }: ViewData): Sto
     sign: { icon: 'warning' },
     sentence: `**The cluster could not start.** ${lab.failure}`,
     evidence,
-    offers: [{ label: 'Start again', run: 'startCluster' }],
+    offers: [{ label: 'Start again', do: 'startCluster' }],
   };
 }
 

@@ -22,7 +22,7 @@ export const cause = defineSelection<CauseSubject>({
   caption: ({ text, span }, _, explanation) => ({
     ...plainCaption,
     icon: 'clock',
-    offer: { label: 'Show in its replay', trace: span },
+    offer: { label: 'Show in its replay', do: 'showTrace', span },
     text: sentence(text),
     saw: factText(explanation?.saw ?? '', []),
     decided: factText(explanation?.decided ?? '', []),

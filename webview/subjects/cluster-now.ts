@@ -5,7 +5,8 @@ import { objectActions } from '../explanation/about-object.ts';
 import { etcdColumns } from '../explanation/about-etcd.ts';
 import { explainedColumns } from '../explanation/explained-columns.ts';
 import { forecastPart, overview } from '../explanation/overview-part.ts';
-import { type Caption, plainCaption, type Repair, restartOffer, withRemedy } from '../store/caption.ts';
+import { type Caption, plainCaption, restartOffer, withRemedy } from '../store/caption.ts';
+import type { Repair } from '../store/operation.ts';
 import { withApplication, withFailedRequest, withFailingCalls } from '../store/application-caption.ts';
 import { factText, ADVICE } from '../store/facts.ts';
 import { nameOf } from '../store/format.ts';
@@ -153,7 +154,7 @@ function withRepaired({ repaired, lab }: ViewData, caption: Caption): Caption {
   return {
     ...caption,
     note: repaired.text,
-    links: [...(caption.links ?? []), { label: 'Show the report', report: repaired.id }],
+    links: [...(caption.links ?? []), { label: 'Show the report', do: 'showFaultReport', id: repaired.id }],
   };
 }
 
@@ -161,13 +162,16 @@ function withRepaired({ repaired, lab }: ViewData, caption: Caption): Caption {
 function withTrafficStop({ picture, lesson }: ViewData, caption: Caption): Caption {
   const isOffered = (object: string) =>
     [caption.offer, ...(caption.links ?? [])].some(
-      (each) => each && 'command' in each && each.command === 'stopTraffic' && each.object === object,
+      (each) => each?.do === 'runCommand' && each.command === 'stopTraffic' && each.object === object,
     );
   const object = picture.trafficTo?.findLast((each) => !isOffered(each));
   if (object === undefined || lesson !== undefined) return caption;
   return {
     ...caption,
-    links: [...(caption.links ?? []), { label: `Stop Traffic to ${nameOf(object)}`, command: 'stopTraffic', object }],
+    links: [
+      ...(caption.links ?? []),
+      { label: `Stop Traffic to ${nameOf(object)}`, do: 'runCommand', command: 'stopTraffic', object },
+    ],
   };
 }
 
@@ -200,11 +204,11 @@ function problemCaption(view: ViewData, problem: Notice, index: number, count: n
   if (applied !== undefined) {
     const links =
       applied.remedy === undefined || applied.remedy.warning !== undefined
-        ? [{ label: 'Apply again', ask: { type: 'applyAgain' } } as const]
+        ? [{ label: 'Apply again', do: 'applyAgain' } as const]
         : [];
     const open = {
       label: applied.line === undefined ? 'Show output' : `Open line ${applied.line}`,
-      ask: { type: 'openRejected' },
+      do: 'openRejected',
     } as const;
     return {
       ...caption,

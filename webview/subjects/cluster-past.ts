@@ -45,5 +45,5 @@ function cellsAt({ picture }: ViewData): readonly Cell[] {
 
 function replayBefore(timeUs: Micros, { actions }: ViewData): Offer | undefined {
   const before = actions.findLast(({ startUs }) => startUs <= timeUs);
-  return before && { label: 'Replay', tooltip: before.title, replay: before.root };
+  return before && { label: 'Replay', tooltip: before.title, do: 'replay', root: before.root };
 }

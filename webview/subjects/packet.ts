@@ -35,9 +35,11 @@ export function insideOffer({ end, sent }: PacketWalk, { picture }: ViewData): O
   if (end?.type !== 'internal') return undefined;
   const node = picture.nodes.findLast(({ ready, isBroken }) => ready === 'True' && isBroken !== true);
   if (node !== undefined && (end.address ?? 'None') !== 'None')
-    return { label: `Send from ${node.name}`, packet: { ...sent, fromNode: node.name } };
+    return { label: `Send from ${node.name}`, do: 'sendRequest', order: { ...sent, fromNode: node.name } };
   const pod = picture.nodes
     .flatMap(({ name }) => podsOn(picture, name))
     .find(({ ready, namespace }) => ready && end.service.startsWith(`${namespace}/`));
-  return pod && { label: 'Send from a pod', packet: { ...sent, fromPod: `${pod.namespace}/${pod.name}` } };
+  return (
+    pod && { label: 'Send from a pod', do: 'sendRequest', order: { ...sent, fromPod: `${pod.namespace}/${pod.name}` } }
+  );
 }

@@ -48,7 +48,7 @@ export const step = defineScene<StepSubject>({
         offer: {
           label: isFolded ? 'Unfold' : 'Fold',
           tooltip: `Show steps 1 to ${routine} ${isFolded ? 'one by one' : 'as one'}`,
-          opening: 'toggle',
+          do: 'toggleOpening',
         },
       }),
       icon: 'clock',

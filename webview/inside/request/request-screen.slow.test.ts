@@ -105,7 +105,7 @@ test('the card leads to the line of a field, and sends requests', async () => {
 test('a failed request of steady traffic opens from the card and from the timeline', async () => {
   const { conductor } = await open();
   for (const show of [
-    () => conductor.accept({ failedAt: 'services/shop/api' }),
+    () => conductor.accept({ do: 'showFailedRequest', object: 'services/shop/api' }),
     () => conductor.replays.showAction(flow.root),
   ]) {
     await press('Escape');

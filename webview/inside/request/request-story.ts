@@ -64,13 +64,15 @@ function offersOf({ path }: Flow, { fromInside, line }: Extras): readonly Offer[
     fix && {
       label: line ? `Edit ${line.file}` : fix.label,
       tooltip: fix.label,
-      ask: { type: 'showField', place: fix.place, purpose: 'edit' },
+      do: 'showField',
+      place: fix.place,
+      purpose: 'edit',
     },
-    alternative ? { label: alternative.label, packet: alternative.order } : fromInside,
+    alternative ? { label: alternative.label, do: 'sendRequest', order: alternative.order } : fromInside,
     ...repeatOffers(path?.again as PacketOrder | undefined),
     ...fields.map(
       ({ name, place }): Offer | undefined =>
-        place && { label: `Show ${name} in the YAML`, ask: { type: 'showField', place, purpose: 'look' } },
+        place && { label: `Show ${name} in the YAML`, do: 'showField', place, purpose: 'look' },
     ),
   ];
   return offers.filter((offer) => offer !== undefined);
@@ -80,7 +82,7 @@ function repeatOffers(again: PacketOrder | undefined): readonly Offer[] {
   if (again === undefined) return [];
   const { count: _count, ...once } = again;
   return [
-    { label: 'Send again', packet: once },
-    { label: `Send ${repeats}`, packet: { ...again, count: repeats } },
+    { label: 'Send again', do: 'sendRequest', order: once },
+    { label: `Send ${repeats}`, do: 'sendRequest', order: { ...again, count: repeats } },
   ];
 }

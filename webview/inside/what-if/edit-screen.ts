@@ -37,7 +37,7 @@ function titleOf(question: EditQuestion): string {
 function waitingStory({ question, state }: TriedEdit): Story {
   const sign = { hexagon: 'fork', ink: 'decide' } as const;
   if (state?.stage === 'refused') {
-    const back = { label: 'Back to your cluster', icon: 'close', whatIf: 'closeEdit' } as const;
+    const back = { label: 'Back to your cluster', icon: 'close', do: 'whatIf', action: 'closeEdit' } as const;
     return {
       tone: state.isUndecided === true ? 'plain' : 'bad',
       sign,
@@ -51,6 +51,6 @@ function waitingStory({ question, state }: TriedEdit): Story {
     sign,
     sentence: markedText([`Trying ${what}`, { strong: titleOf(question) }, ' on a copy of your cluster…']),
     progress: state?.share ?? 0,
-    offers: [{ label: 'Cancel', icon: 'close', whatIf: 'closeEdit' }],
+    offers: [{ label: 'Cancel', icon: 'close', do: 'whatIf', action: 'closeEdit' }],
   };
 }

@@ -27,10 +27,10 @@ export function fieldFormHeight({ width, height }: Size): number {
 
 export function fieldStory({ offer, field, typed, state }: OpenWhatIf): Story {
   const sign = { hexagon: 'fork', ink: 'decide' } as const;
-  const run = { label: 'Run again', icon: 'run', whatIf: 'run' } as const;
+  const run = { label: 'Run again', icon: 'run', do: 'whatIf', action: 'run' } as const;
   if (state?.stage === 'refused') return { tone: 'bad', sign, sentence: markedText([state.reason]), offers: [run] };
   if (state !== undefined) {
-    const cancel = { label: 'Cancel', icon: 'close', whatIf: 'back' } as const;
+    const cancel = { label: 'Cancel', icon: 'close', do: 'whatIf', action: 'back' } as const;
     return { tone: 'plain', sign, sentence: 'Running on a copy…', progress: state.share, offers: [cancel] };
   }
   const hint = field in typed ? offer.fields.find(({ name }) => name === field)?.hint : undefined;
@@ -43,7 +43,7 @@ export function fieldStory({ offer, field, typed, state }: OpenWhatIf): Story {
     offers: [run],
   } as const;
   if (offer.repair === undefined) return story;
-  const repair = { label: 'Try the repair', tryEdit: { broken: offer.repair.object } };
+  const repair = { label: 'Try the repair', do: 'tryEdit', question: { broken: offer.repair.object } } as const;
   if (field in typed) return { ...story, offers: [run, repair] };
   const proposal = markedText([
     'The diagnosis points to ',

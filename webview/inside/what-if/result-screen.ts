@@ -172,17 +172,20 @@ function resultStory({ whatIf, comparison }: Shown): Story {
 
 /** Another edit of the present is made in the file, and another value for a replay in the form. */
 function backOffer({ kind, fields, result }: RunComparison, isRunning: boolean): Offer {
-  if (isRunning) return { label: 'Cancel', icon: 'close', whatIf: kind === 'edit' ? 'closeEdit' : 'back' };
-  if (kind === 'replay') return { label: 'Try another edit', whatIf: 'back' };
+  if (isRunning)
+    return { label: 'Cancel', icon: 'close', do: 'whatIf', action: kind === 'edit' ? 'closeEdit' : 'back' };
+  if (kind === 'replay') return { label: 'Try another edit', do: 'whatIf', action: 'back' };
   const [field] = fields;
   if (field === undefined || field.path.length === 0 || result === 'passed')
-    return { label: 'Back to your cluster', icon: 'close', whatIf: 'closeEdit' };
+    return { label: 'Back to your cluster', icon: 'close', do: 'whatIf', action: 'closeEdit' };
   const place = { object: field.object, path: field.path };
   return {
     label: 'Try another edit',
     tooltip: 'Opens the field in its file',
     icon: 'fork',
-    ask: { type: 'showField', place, purpose: 'edit' },
+    do: 'showField',
+    place,
+    purpose: 'edit',
   };
 }
 
@@ -194,7 +197,8 @@ function keepOffers({ file }: WhatIfRun, { changes }: RunComparison): readonly O
         label: 'Copy the change',
         tooltip: 'Copies the field as YAML. No open manifest can take it.',
         icon: 'copy',
-        whatIf: 'keep',
+        do: 'whatIf',
+        action: 'keep',
       },
     ];
   return [
@@ -202,7 +206,8 @@ function keepOffers({ file }: WhatIfRun, { changes }: RunComparison): readonly O
       label: `Write to ${file}`,
       tooltip: 'Makes one edit, which you can undo. It applies nothing.',
       icon: 'edit',
-      whatIf: 'keep',
+      do: 'whatIf',
+      action: 'keep',
     },
   ];
 }
