@@ -85,6 +85,8 @@ import { resetLesson } from './course/reset-lesson.ts';
 import { restartComponent } from './faults/restart-component.ts';
 import { restartWorkload } from './objects/restart-workload.ts';
 import { resume } from './time/resume.ts';
+import { redo } from './time/redo.ts';
+import { undo } from './time/undo.ts';
 import { rewind } from './time/rewind.ts';
 import { scale } from './objects/scale.ts';
 import { sendPacket } from './traffic/send-packet.ts';
@@ -220,6 +222,8 @@ export const commands: readonly Command[] = [
   speed,
   step,
   lookAt,
+  undo,
+  redo,
   rewind,
   fork,
   restore,

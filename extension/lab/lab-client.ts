@@ -8,6 +8,8 @@ import type { WorkerChannel } from './worker-channel.ts';
 /** Methods that replace the cluster with one of another timeline. */
 const rewindMethods: ReadonlySet<LabMethod> = new Set([
   'rewind',
+  'undo',
+  'redo',
   'undoRestart',
   'undoInLesson',
   'openWork',

@@ -4,8 +4,11 @@ import { replaceKeys } from './new-keys.ts';
 import { showDeletedHistory, showHistory } from './object-history.ts';
 import { importObjects, openSession, saveSession } from './session-files.ts';
 import { fork, lookAt, restore, rewind } from './travel.ts';
+import { redo, undo } from './undo.ts';
 
 export const timeCommands = {
+  undo,
+  redo,
   lookAt,
   rewind,
   restore,

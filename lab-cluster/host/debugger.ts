@@ -116,7 +116,7 @@ export class Debugger implements LabFeature {
       throw new Error('the value was written before the cluster was restored, and time cannot go back that far');
     await this.#pause()
       .feature(TimeTravel)
-      .rewind({ revision }, { fork: this.#dropsInputs(revision) });
+      .rewind({ revision }, this.#dropsInputs(revision) ? 'fork' : undefined);
     this.#pauseAt({ revision, object });
   }
 
@@ -180,7 +180,7 @@ export class Debugger implements LabFeature {
     const time = this.#lab.feature(TimeTravel);
     const write = lastWrite(cluster, this.#firstRevision, this.#write?.revision ?? cluster.revision + 1, isWanted);
     if (write === undefined) return false;
-    await time.rewind({ revision: write.revision }, { fork: this.#dropsInputs(write.revision) });
+    await time.rewind({ revision: write.revision }, this.#dropsInputs(write.revision) ? 'fork' : undefined);
     this.#pauseAt(write);
     return true;
   }

@@ -22,7 +22,7 @@ const IN_EXAM: ReadonlySet<string> = new Set([
 /** These replace the cluster of a task, or offer one whose keys follow from its seed. */
 const NOT_IN_PRACTICE: ReadonlySet<string> = new Set([
   ...['rewind', 'restore', 'fork', 'goToBookmark', 'openSessionFile', 'replaceKeys', 'debugMove', 'runBack'],
-  ...['serve', 'keep'],
+  ...['undo', 'redo', 'serve', 'keep'],
 ]);
 const TICK_MS = 1000;
 /** The candidate reads the new task meanwhile. */

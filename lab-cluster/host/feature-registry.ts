@@ -21,6 +21,7 @@ import { SmallClusterHolder } from './small-cluster-holder.ts';
 import { Spares } from './spares/spares.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { TimeTravel } from './time-travel.ts';
+import { Undo } from './undo.ts';
 import { VerdictFeed } from './verdict-feed.ts';
 import { WatchFeed } from './watch-feed.ts';
 import { ClusterOwnership } from './cluster-ownership.ts';
@@ -35,6 +36,7 @@ export const features: readonly FeatureClass[] = [
   Bookmarks,
   TimeTravel,
   Keeper,
+  Undo,
   PacketFeed,
   ComputerCaller,
   Debugger,

@@ -42,6 +42,8 @@ export interface LabState {
   /** Absent until there is a cluster. */
   readonly kubernetes?: RunningRelease;
   readonly past?: Past;
+  /** The title of the change that Redo would bring back. */
+  readonly redo?: string;
   /** Absent if the cluster's keys are secret. */
   readonly keyRisk?: KeyRisk;
   /** The cluster comes from a link, and has no ports. */

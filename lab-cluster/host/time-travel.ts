@@ -43,7 +43,7 @@ import { savedFaults } from '../cluster/faults/saved-faults.ts';
 const SLICE_MS = 40;
 
 /** Why the present timeline is left. It is a word in the name of its bookmark. */
-type Cause = 'fork' | 'restore' | 'return' | 'opening' | 'new keys' | 'renewal' | 'new cluster';
+type Cause = 'fork' | 'undo' | 'restore' | 'return' | 'opening' | 'new keys' | 'renewal' | 'new cluster';
 
 export class TimeTravel implements LabFeature {
   readonly #lab: Lab;
@@ -85,16 +85,16 @@ export class TimeTravel implements LabFeature {
     closeLeftClients(cluster);
   }
 
-  /** Runs the logged inputs again up to the goal, and drops the later ones. With `fork`, a bookmark keeps them. */
-  async rewind(goal: Goal | { readonly eventCount: number }, { fork = false } = {}): Promise<BookmarkRow | undefined> {
+  /** Runs the logged inputs again up to the goal, and drops the later ones. With `cause`, a bookmark keeps them. */
+  async rewind(goal: Goal | { readonly eventCount: number }, cause?: Cause): Promise<BookmarkRow | undefined> {
     const { cluster, options } = this.#started();
     const earlier = 'eventCount' in goal ? undefined : this.#earlier(goal);
     // The later timelines cannot be dropped: their bookmarks are on disk.
-    if (earlier !== undefined) return this.travel(earlier, 'fork');
+    if (earlier !== undefined) return this.travel(earlier, cause ?? 'fork');
     const end = this.#endOf(goal);
     const problem = this.#whyNoRewind(end);
     if (problem !== undefined) throw new Error(problem);
-    return this.travel(() => this.replay(options, [...cluster.inputs], end), fork ? 'fork' : undefined);
+    return this.travel(() => this.replay(options, [...cluster.inputs], end), cause);
   }
 
   /** Starts every process again, with etcd's keys of a revision. Disks and clock stay as they are. */
@@ -119,11 +119,14 @@ export class TimeTravel implements LabFeature {
   async fork(goal: Goal): Promise<{ readonly isExact: boolean; readonly bookmark: BookmarkRow | undefined }> {
     this.#started();
     const isExact = this.isBeforeRestart(goal) || this.#whyNoRewind(this.#endOf(goal)) === undefined;
-    return { isExact, bookmark: await (isExact ? this.rewind(goal, { fork: true }) : this.restore(goal)) };
+    return { isExact, bookmark: await (isExact ? this.rewind(goal, 'fork') : this.restore(goal)) };
   }
 
-  /** The present timeline gets a bookmark, too. `note` says what did not open. */
-  async goTo(id: number): Promise<{ readonly left: BookmarkRow | undefined; readonly note: string | undefined }> {
+  /** With `keepsPresent`, the present timeline gets a bookmark, too. `note` says what did not open. */
+  async goTo(
+    id: number,
+    { keepsPresent = true } = {},
+  ): Promise<{ readonly left: BookmarkRow | undefined; readonly note: string | undefined }> {
     this.#started();
     const bookmark = this.bookmarks.get(id);
     const { options, recording, snapshot } = bookmark;
@@ -144,7 +147,7 @@ export class TimeTravel implements LabFeature {
       note = arrival.note;
       return arrival;
     };
-    const left = await this.travel(build, 'return');
+    const left = await this.travel(build, keepsPresent ? 'return' : undefined);
     return { left, note };
   }
 
@@ -181,6 +184,11 @@ export class TimeTravel implements LabFeature {
   /** Whether the goal is in a timeline that ran before the cluster continued from its saved state. */
   isBeforeRestart(goal: Goal): boolean {
     return this.#earlier(goal) !== undefined;
+  }
+
+  /** A copy that replaces nothing. Undefined for a goal in the running timeline. */
+  async clusterBeforeRestart(goal: Goal): Promise<Arrival | undefined> {
+    return this.#earlier(goal)?.();
   }
 
   /** Marks the present, or an earlier instant. */
@@ -380,7 +388,9 @@ export class TimeTravel implements LabFeature {
       revision === mark.revision &&
       recording?.inputs.length === mark.recording?.inputs.length;
     const numbers = this.bookmarks.all.map((each) =>
-      Number(/^Before (?:fork|restore|return|opening|new keys|renewal|new cluster) (\d+)$/.exec(each.name)?.[1] ?? 0),
+      Number(
+        /^Before (?:fork|undo|restore|return|opening|new keys|renewal|new cluster) (\d+)$/.exec(each.name)?.[1] ?? 0,
+      ),
     );
     const name = `Before ${cause} ${Math.max(0, ...numbers) + 1}`;
     return this.bookmarks.all.find(isSame) ?? this.bookmarks.add({ ...mark, name, isFork: true });

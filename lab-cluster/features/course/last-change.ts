@@ -1,6 +1,7 @@
 // Finds the learner's last change in the inputs of a cluster, for an undo.
-import type { Input, LoggedInput } from '../../cluster/cluster-types.ts';
+import type { LoggedInput } from '../../cluster/cluster-types.ts';
 import { splitActionMark } from '../../api/shared/requests/action-mark.ts';
+import { mayChange } from '../../cluster/time/undoable-change.ts';
 
 /** Inputs that follow each other within this time count as one command, also without a mark. */
 const ONE_COMMAND_US = 300_000;
@@ -16,7 +17,7 @@ export function nextChange(inputs: readonly LoggedInput[], at: number): LoggedIn
 }
 
 function commandsFrom(inputs: readonly LoggedInput[], since: number): readonly LoggedInput[] {
-  const changes = inputs.filter(({ eventCount, input }) => eventCount >= since && isChange(input));
+  const changes = inputs.filter(({ eventCount, input }) => eventCount >= since && mayChange(input));
   const begun = new Set<string>();
   return changes.filter(({ atUs, input }, index) => {
     const id = 'request' in input ? splitActionMark(input.request).mark?.id : undefined;
@@ -24,12 +25,4 @@ function commandsFrom(inputs: readonly LoggedInput[], since: number): readonly L
     if (id !== undefined) begun.add(id);
     return atUs - (changes[index - 1]?.atUs ?? Number.NEGATIVE_INFINITY) > ONE_COMMAND_US;
   });
-}
-
-function isChange(input: Input): boolean {
-  if (input.type === 'connect') return !input.request.path.endsWith('/portforward');
-  if (input.type !== 'api')
-    return ['fault', 'repair', 'kill', 'restart', 'machine', 'controlPlane', 'worker'].includes(input.type);
-  const { method, path, query } = input.request;
-  return method !== 'GET' && query?.['dryRun'] === undefined && !/reviews$|\/token$/.test(path);
 }

@@ -26,6 +26,8 @@ import { draftLesson } from './draft-lesson.ts';
 import { endDrill } from './end-drill.ts';
 import { endLesson } from './end-lesson.ts';
 import { kindNotes } from './kind-notes.ts';
+import { redo } from './redo.ts';
+import { undo } from './undo.ts';
 import { undoRestart } from './undo-restart.ts';
 import { goalDiagram } from './goal-diagram.ts';
 import { readLesson } from './read-lesson.ts';
@@ -195,6 +197,8 @@ export const methods = [
   objectHistory,
   objectVersion,
   deletedObjects,
+  undo,
+  redo,
   undoObject,
   saveSessionFile,
   saveSessionTo,

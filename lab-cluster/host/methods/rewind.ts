@@ -10,7 +10,9 @@ export const rewind = defineMethod({
   /** With `fork`, a bookmark keeps the present. */
   params: { ...goal, eventCount: optional(amount), fork: optional(flag) },
   async run(lab, { eventCount, fork = false, ...point }) {
-    await lab.feature(TimeTravel).rewind(eventCount === undefined ? goalOf(point) : { eventCount }, { fork });
+    await lab
+      .feature(TimeTravel)
+      .rewind(eventCount === undefined ? goalOf(point) : { eventCount }, fork ? 'fork' : undefined);
     return lab.state();
   },
 });

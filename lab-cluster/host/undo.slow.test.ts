@@ -1,0 +1,106 @@
+// Tests which change Undo takes back, and that Redo brings it back, also across reloads.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { TypedLab } from '../testing/sessions/typed-lab.ts';
+import { openSavedFolder } from './node/disk/saved-folder.ts';
+
+const WEB = `kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80
+  kubectl rollout status deployment/web; sleep 1`;
+const NAMES = 'kubectl get configmaps -o name | grep -v root-ca | xargs echo';
+
+const undo = async (lab: TypedLab) => (await lab.call('undo', null)).title;
+const redo = async (lab: TypedLab) => (await lab.call('redo', null)).title;
+const create = (lab: TypedLab, name: string) => lab.type(`sleep 1; kubectl create configmap ${name}; sleep 2`);
+
+/** Each call reloads the window. */
+function windows(): () => Promise<TypedLab> {
+  const dir = mkdtempSync(path.join(tmpdir(), 'kubelab-undo-'));
+  let open: TypedLab | undefined;
+  onTestFinished(async () => {
+    await open?.call('unkeep', null);
+    rmSync(dir, { recursive: true, force: true });
+  });
+  return async () => {
+    await open?.call('unkeep', null);
+    open = new TypedLab({
+      openSaved: (request, report) => Promise.resolve(openSavedFolder({ ...request, dir }, report)),
+    });
+    await open.call('keep', { dir: 'cluster', holder: 'window' });
+    await open.call('start', { workers: 2, paused: true });
+    return open;
+  };
+}
+
+test.each([
+  'kubectl get pods; kubectl logs deploy/web',
+  'kubectl exec deploy/web -- curl -s web',
+  'kubectl run probe --rm -i --restart=Never --image=busybox:1.36 -- wget -qO- web',
+  'kubelab packet service/web || true',
+  'kubectl create configmap b --dry-run=server',
+  'kubectl create configmap a || true',
+  'kubectl auth can-i get pods',
+])('Undo passes over %s', async (command) => {
+  const lab = await TypedLab.start();
+  lab.type(WEB);
+  create(lab, 'a');
+  lab.type(command);
+  expect(await undo(lab)).toBe('create ConfigMap a');
+  expect(lab.type(NAMES)).toBe('');
+  expect(lab.cluster.objectAt('services/default/web')).toBeDefined();
+});
+
+test('Undo and Redo walk through the changes, and leave no bookmark behind', async () => {
+  const lab = await TypedLab.start();
+  create(lab, 'a');
+  create(lab, 'b');
+  expect(await redo(lab)).toBeUndefined();
+  expect(await undo(lab)).toBe('create ConfigMap b');
+  expect(await undo(lab)).toBe('create ConfigMap a');
+  expect(await undo(lab)).toBeUndefined();
+  expect(lab.state?.redo).toBe('create ConfigMap a');
+  expect(await redo(lab)).toBe('create ConfigMap a');
+  expect(lab.type(NAMES)).toBe('configmap/a');
+  expect(await redo(lab)).toBe('create ConfigMap b');
+  expect(lab.type(NAMES)).toBe('configmap/a configmap/b');
+  expect(lab.state?.redo).toBeUndefined();
+  expect(lab.bookmarks).toEqual([]);
+});
+
+test('Redo never takes a newer change back, and a bookmark keeps what was undone', async () => {
+  const lab = await TypedLab.start();
+  create(lab, 'a');
+  await undo(lab);
+  create(lab, 'b');
+  expect(await redo(lab)).toBeUndefined();
+  expect(lab.type(NAMES)).toBe('configmap/b');
+  expect(lab.bookmarks.map(({ name }) => name)).toEqual(['Before undo 1']);
+});
+
+test('Undo reaches the changes before two reloads, and Redo works after a third', async () => {
+  const reload = windows();
+  const first = await reload();
+  create(first, 'a');
+  create(first, 'b');
+  (await reload()).type('kubectl get pods; sleep 5');
+  const third = await reload();
+  expect(await undo(third)).toBe('create ConfigMap b');
+  expect(third.type(NAMES)).toBe('configmap/a');
+  const fourth = await reload();
+  expect(fourth.state?.redo).toBe('create ConfigMap b');
+  expect(await redo(fourth)).toBe('create ConfigMap b');
+  expect(fourth.type(NAMES)).toBe('configmap/a configmap/b');
+});
+
+test('a fault that a reload has set again is not taken for a newer change', async () => {
+  const reload = windows();
+  const first = await reload();
+  first.type('kubelab fault apply switch-off node-2');
+  create(first, 'a');
+  const second = await reload();
+  create(second, 'b');
+  expect(await undo(second)).toBe('create ConfigMap b');
+  expect(await undo(second)).toBe('create ConfigMap a');
+  expect(second.cluster.faults.active).toHaveLength(1);
+});
