@@ -10,8 +10,8 @@ export const isOldestVscode = process.argv.includes('--oldest') || process.env.K
 
 const releases = {
   current: {
-    codeServerVersion: '4.139.1',
-    nodeVersion: '24.21.0',
+    codeServerVersion: '4.151.0',
+    nodeVersion: '24.24.1',
     addons: ['@vscode/spdlog', '@vscode/native-watchdog'],
   },
   oldest: { codeServerVersion: '4.100.3', nodeVersion: '20.19.0', addons: ['@vscode/spdlog', 'native-watchdog'] },
