@@ -45,6 +45,17 @@ test('a step has its number, and the chosen row of its table comes first', async
   ]);
 });
 
+test('a card counts the rows that it leaves out, for its form with two rows and that with one', async () => {
+  const cells = ['a', 'b', 'c', 'd'].map((title) => ({ title, value: ['ready'] }));
+  const steps = scalingFlow.steps.map((step) => ({ ...step, evidence: { cells } }));
+  const view = await open({}, { flow: () => ({ ...scalingFlow, steps }) });
+  view.conductor.goToStep(4);
+  await pass();
+  expect(texts('.card dt')).toEqual(['a', 'b']);
+  expect(texts('.card [data-after="2"]')).toEqual(['and 2 more']);
+  expect(texts('.card [data-after="1"]')).toEqual(['and 3 more']);
+});
+
 test('asterisks of the user mark nothing', () => {
   expect(markedText(['/a/**', { strong: '*' }]).split('**')).toHaveLength(3);
 });

@@ -13,7 +13,7 @@ import type { Offer } from '../store/caption.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { icon } from '../theme/icons.ts';
 import './card-styles.ts';
-import { evidenceBlock, phrase, rowsOf } from './evidence.ts';
+import { cardEvidence, phrase } from './evidence.ts';
 import type { CardShape } from './frame-layout.ts';
 import { iconOf } from './offer-icons.ts';
 import type { Sign, Story } from './story.ts';
@@ -49,14 +49,13 @@ export class CardElement extends ViewElement {
   protected override render() {
     if (this.report !== undefined) return this.#reportCard();
     const { tone, sign, heading, sentence, caveat, evidence, source, offers, progress } = this.story;
-    const rows = rowsOf(evidence).filter(({ rank }) => rank <= 2);
     // A rollout changes the card many times a second. The view announces its end.
     const isBusy = progress !== undefined || ('icon' in sign && sign.icon === 'clock');
     return html`<section class="card ${this.shape} ${tone}" aria-label="Card" aria-live=${isBusy ? 'off' : 'polite'}
       data-number=${'step' in sign ? sign.step : nothing}>
       <div class="card-head"><span class="card-sign">${signOf(sign)}</span>
         <p class="card-sentence">${heading ? html`<span class="card-heading">${marked(heading)} </span>` : nothing}${marked(sentence)}${caveat ? html` <span class="card-caveat">${caveat}</span>` : nothing}</p></div>
-      ${evidenceBlock(rows, source)}${this.#foot()}
+      ${cardEvidence(evidence, source)}${this.#foot()}
       <div class="card-buttons">${offers[0] && this.#mainButton(offers[0])}${this.#explainButton()}</div>
     </section>`;
   }
@@ -93,7 +92,7 @@ export class CardElement extends ViewElement {
   #mainButton(offer: Offer) {
     const { label, tooltip = label } = offer;
     const button = html`<button class="bar-button filled primary main-button" title=${tooltip} @click=${() => this.conductor.accept(offer)}>
-      ${icon(iconOf(offer), 'size-14')}<span class="ellipsis">${withShortNames(label)}</span></button>`;
+      ${icon(iconOf(offer), 'size-14')}<span>${withShortNames(label)}</span></button>`;
     return keyed(label, button);
   }
 

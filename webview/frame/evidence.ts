@@ -54,10 +54,27 @@ function named(column: string | undefined, value: Phrase, mark: Cell['mark']): P
   return name === '' || mark !== undefined ? value : [`${name}: `, ...value];
 }
 
-export function evidenceBlock(rows: readonly RankedRow[], source?: string): TemplateResult | typeof nothing {
+export function evidenceBlock(
+  rows: readonly RankedRow[],
+  source?: string,
+  more: unknown = nothing,
+): TemplateResult | typeof nothing {
   if (rows.length === 0) return nothing;
   const place = source === undefined ? nothing : html`<span class="evidence-source">${source}</span>`;
-  return html`<div class="evidence"><dl>${rows.map(row)}</dl>${place}</div>`;
+  return html`<div class="evidence"><dl>${rows.map(row)}</dl>${more}${place}</div>`;
+}
+
+/** The card shows two rows, or one if it lacks room. Its style sheet chooses the count that fits. */
+export function cardEvidence(evidence: CardEvidence | undefined, source?: string): TemplateResult | typeof nothing {
+  const rows = rowsOf(evidence);
+  const more = [1, 2]
+    .filter((shown) => rows.length > shown)
+    .map((shown) => html`<span class="evidence-more" data-after=${shown}>and ${rows.length - shown} more</span>`);
+  return evidenceBlock(
+    rows.filter(({ rank }) => rank <= 2),
+    source,
+    more,
+  );
 }
 
 function row({ title, value, count, mark, time, highlight, rank }: RankedRow): TemplateResult {
