@@ -163,3 +163,12 @@ test('a replay after long traffic begins shortly before its incident, and finds 
   expect(answer.state.comparison.notes.join()).toMatch(/Both runs begin at [45]:\d\d/);
   expect(answer.pairs[0]?.map(({ figures: { stop = 0 } }) => stop > 5e6)).toEqual([false, true]);
 });
+
+test('an edit of two fields names both, in the title of each run and in the caption', async () => {
+  const lab = running(webManifest({ spec: 'replicas: 1' }));
+  const comparison = await edited(lab, webManifest({ spec: 'replicas: 2', image: 'nginx:1.28' }));
+  const painted = paintWhatIf(comparison, { width: 510, height: 494, measure: tableMeasure });
+  expect(comparison.caption).toContain('changed: replicas, image');
+  expect(painted.lines).toContainEqual(expect.stringContaining('What if, with replicas, image: 2, nginx:1.28'));
+  expect(auditBox(painted)).toEqual([]);
+});

@@ -70,7 +70,7 @@ export function comparisonOf(
     lanes: forComparison(reading.lanes, [before.lanes, after.lanes]),
   });
   const briefs = [
-    ...(more.length > 0 ? [`${counted(tried.fields.length, 'field')} changed`] : []),
+    ...(more.length > 0 ? [`changed: ${tried.fields.map(({ name }) => name).join(', ')}`] : []),
     ...notes.flatMap(({ brief }) => brief ?? []),
   ];
   return {

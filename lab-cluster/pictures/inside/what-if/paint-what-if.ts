@@ -25,6 +25,7 @@ const AXIS = 40;
 interface Panel {
   readonly name: string;
   readonly run: ShownRun;
+  readonly value: string;
   readonly area: Area;
   readonly titleHeight: number;
   /** Of the value. */
@@ -34,7 +35,8 @@ interface Panel {
 /** Without `atUs`, the handle is at the end. */
 export function paintWhatIf(comparison: RunComparison, room: Room, atUs?: number): PaintedLanes {
   const canvas = new Canvas(room, room, MIN_WIDTH);
-  const { runs, field } = comparison;
+  const { runs } = comparison;
+  const { field, values } = changedFields(comparison);
   const names = runNames(comparison);
   const all = runs.flatMap(({ lanes }) => lanes.lanes);
   const scale = scaleOf({ ...runs[0].lanes, lanes: all }, canvas.width);
@@ -45,7 +47,14 @@ export function paintWhatIf(comparison: RunComparison, room: Room, atUs?: number
   const height = Math.max(leastHeight, Math.floor((room.height - top) / 2) - GAP);
   for (const [index, run] of runs.entries()) {
     const area = areaAt(3, top + index * (height + GAP), canvas.width - 6, height);
-    const panel = { name: names[index] ?? '', run, area, titleHeight, tone: valueTones(comparison)[index] ?? 'run' };
+    const panel = {
+      name: names[index] ?? '',
+      run,
+      value: values[index] ?? '',
+      area,
+      titleHeight,
+      tone: valueTones(comparison)[index] ?? 'run',
+    };
     canvas.pen.rect(
       area,
       10,
@@ -54,8 +63,8 @@ export function paintWhatIf(comparison: RunComparison, room: Room, atUs?: number
     paintTitle(canvas, panel, comparison, atUs);
     paintRun(canvas, panel, scale, { ...run.lanes, atUs: atUs ?? scale.toUs });
   }
-  const lines = runs.flatMap(({ value, summary, lanes }, index) => [
-    [`${names[index]}, with ${field}: ${value}`, summary].filter(Boolean).join('; '),
+  const lines = runs.flatMap(({ summary, lanes }, index) => [
+    [`${names[index]}, with ${field}: ${values[index]}`, summary].filter(Boolean).join('; '),
     ...lanes.lanes.map((lane) => `${names[index]}: ${laneText(lanes, lane)}`),
   ]);
   const painted = canvas.finish({ lines, height: Math.max(room.height, top + 2 * (height + GAP)) });
@@ -83,6 +92,15 @@ export function headlineText({ headline }: RunComparison): string {
   return headline.map(({ text }) => text).join(' ');
 }
 
+/** Any of several fields may be the cause, so the title of a run has them all. */
+function changedFields({ field, fields, runs }: RunComparison): { field: string; values: readonly string[] } {
+  if (fields.length <= 1) return { field, values: runs.map(({ value }) => value) };
+  return {
+    field: fields.map(({ name }) => name.split('.').at(-1)).join(', '),
+    values: [fields.map(({ before }) => before).join(', '), fields.map(({ after }) => after).join(', ')],
+  };
+}
+
 function valueTones({ outcome, tone }: RunComparison): readonly Tone[] {
   if (outcome === 'better') return ['bad', tone === 'good' ? 'good' : 'decide'];
   return ['run', tone === 'bad' && outcome !== 'failing' ? 'bad' : 'decide'];
@@ -106,10 +124,11 @@ function paintHeadline(canvas: Canvas, comparison: RunComparison, largest: numbe
 
 function paintTitle(
   canvas: Canvas,
-  { name, run, area, titleHeight, tone }: Panel,
-  { field, runs }: RunComparison,
+  { name, run, value: whole, area, titleHeight, tone }: Panel,
+  comparison: RunComparison,
   atUs: number | undefined,
 ): void {
+  const { field, values } = changedFields(comparison);
   const y = area.y + titleHeight / 2 + 1;
   const code: TextLook = { face: 'mono', size: 12 };
   canvas.text(name, area.x + 9, y, 80, { ...STRONG, size: 13 });
@@ -119,11 +138,11 @@ function paintTitle(
   const left = area.x + 92;
   const nameRoom = Math.max(
     (right - left) / 2,
-    right - left - Math.max(...runs.map(({ value }) => canvas.widthOf(value, code))) - 10,
+    right - left - Math.max(...values.map((value) => canvas.widthOf(value, code))) - 10,
   );
   const x = left + canvas.text(namesOf(field), left, y, nameRoom, code) + 8;
   const look: TextLook = { ...code, ink: 'strong', cut: 'middle' };
-  const value = canvas.fit(run.value, right - x, look);
+  const value = canvas.fit(whole, right - x, look);
   const { soft, rim } = shadesOf(tone);
   canvas.pen.rect(areaAt(x - 3, y - 9, canvas.widthOf(value, look) + 6, 18), 4, { fill: soft, stroke: rim });
   canvas.text(value, x, y, right - x, look);
