@@ -5,6 +5,7 @@ import type { Box } from '../../lab-cluster/pictures/inside/box.ts';
 import type { CardAction } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { Story } from '../frame/story.ts';
 import type { Offer } from '../store/caption.ts';
+import { OUTCOME } from '../store/facts.ts';
 import { markedText, plainText } from '../store/steps.ts';
 import { currentStep, shownFlow } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
@@ -50,7 +51,7 @@ function stepStory(view: ViewState, step: FlowStep): Omit<Story, 'offers'> {
     sign: { step: step.number, from: step.number, of: flow?.steps.length ?? 0 },
     sentence: markedText(step.sentence),
     caveat: step.caveat ?? lead?.caveat,
-    evidence: lead ? { cells: [{ title: 'In the end', value: [plainText(lead.sentence)] }] } : step.evidence,
+    evidence: lead ? { cells: [{ title: OUTCOME, value: [plainText(lead.sentence)] }] } : step.evidence,
     note: step.note,
   };
 }

@@ -63,7 +63,10 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
   await click(button('Replay'));
   await press(' ');
   await wait();
-  expect([texts('.card-sentence'), texts('.card-number')]).toEqual([['Deployment web now has 2 ready pods.'], ['1–3']]);
+  expect([texts('.card-sentence'), texts('.card-number')]).toEqual([
+    ['kubectl sent the change, the API server allowed it, and etcd stored it.'],
+    ['1–3'],
+  ]);
   await click(button('Unfold'));
   await wait();
   const pods = [];

@@ -11,7 +11,7 @@ export interface Caption {
   readonly tone: 'ok' | 'waiting' | 'bad' | '';
   /** Names are between two asterisks. */
   readonly text: string;
-  /** What the replayed action has changed. It takes the place of the sentence. */
+  /** What the replayed action has changed. It becomes the first row of the evidence. */
   readonly lead?: Flow['headline'];
   /** A component's hexagon replaces the icon. */
   readonly badge?: PartKind | 'power' | 'bolt' | undefined;

@@ -38,4 +38,7 @@ export function rejection(text: string): string {
 }
 
 /** The title of the fact that the card never cuts or leaves out. */
+/** The title of the row that tells how a replayed action has ended. */
+export const OUTCOME = 'In the end';
+
 export const ADVICE = 'To do';

@@ -36,12 +36,10 @@ test.each<[string, Partial<Caption>, readonly string[]]>([
   expect(offers.map(({ label }) => label)).toEqual(labels);
 });
 
-test('a replay begins with one sentence, and the folded steps become its evidence', () => {
+test('the first step of a replay has its own sentence, and names the outcome as such, with its caveat', () => {
   const step = { number: 3, of: 8, kind: 'action', isFolded: true } as const;
-  const lead = { sentence: ['web has 2 pods.'] };
+  const lead = { sentence: ['web has 2 pods.'], caveat: 'Its code was not run.' };
   const { sentence, evidence } = storyOf({ ...plainCaption, icon: 'clock', text: '**etcd** stored it.', step, lead });
-  expect([sentence, evidence]).toEqual([
-    'web has 2 pods.',
-    { cells: [{ title: 'Steps 1–3', value: ['etcd stored it.'] }] },
-  ]);
+  expect(sentence).toBe('**etcd** stored it.');
+  expect(evidence).toEqual({ cells: [{ title: 'In the end', value: ['web has 2 pods.', ' Its code was not run.'] }] });
 });

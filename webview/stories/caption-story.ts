@@ -3,9 +3,9 @@ import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
 import { PARTS } from '../../lab-cluster/pictures/part-table.ts';
 import type { Sign, Story } from '../frame/story.ts';
-import type { Caption, Offer } from '../store/caption.ts';
+import type { Caption, Cell, Offer } from '../store/caption.ts';
+import { OUTCOME } from '../store/facts.ts';
 import type { Repair } from '../store/operation.ts';
-import { markedText } from '../store/steps.ts';
 import { factCells } from './fact-cells.ts';
 
 const states = { ok: 'ready', waiting: 'waiting', bad: 'failing' } as const;
@@ -33,19 +33,12 @@ export function insideOffer(box: BoxAddress | undefined, label = ACTION_NAMES.lo
   return box && { label, tooltip: `Look inside the ${box.kind}`, do: 'openBox', address: box };
 }
 
-/** A replay begins with what its action has changed. The sentence of the step then becomes the evidence. */
-function withLead(story: Story, lead: NonNullable<Caption['lead']>): Story {
-  const { sign, sentence } = story;
-  const title = 'step' in sign && sign.from < sign.step ? `Steps ${sign.from}–${sign.step}` : 'This step';
-  const value = [sentence.replace(/(?<!\*)\*\*(?!\*)|`/g, '')];
+/** The first step of a replay also looks ahead. That row is named as the outcome, because the picture lacks it yet. */
+function withLead(story: Story, { sentence, caveat, isFailed }: NonNullable<Caption['lead']>): Story {
+  const value = caveat === undefined ? sentence : [...sentence, ` ${caveat}`];
+  const outcome: Cell = { title: OUTCOME, value, ...(isFailed === true && { mark: 'failed' }) };
   const own = story.evidence && 'cells' in story.evidence ? story.evidence.cells : [];
-  return {
-    ...story,
-    ...(lead.isFailed && { tone: 'bad' }),
-    sentence: markedText(lead.sentence),
-    caveat: lead.caveat ?? story.caveat,
-    evidence: { cells: [{ title, value }, ...own] },
-  };
+  return { ...story, evidence: { cells: [outcome, ...own] } };
 }
 
 function signOf({ step, badge, icon, tone }: Caption): Sign {

@@ -116,3 +116,26 @@ test('kubelab flow --picture draws the rollout at a step, and rejects a step tha
   expect(shell.run('kubelab flow --picture b.svg --step 99').output).toMatch(/^error: this action has no step 99/);
   expect(shell.run('kubelab flow --step 1').output).toContain('add --picture FILE');
 });
+
+test.each([510, 580, 940])('at a width of %i, the steps of the first Apply keep their words', (width) => {
+  const { steps } = play('', 'kubectl apply -f first-app.yaml', { workers: 3 }, { width, height: 456 });
+  const wordsOf = ({ parts }: (typeof steps)[number]) => parts.flatMap(({ texts }) => texts.map(({ text }) => text));
+  const titles = steps.flatMap(wordsOf).filter((text) => /^(?:Worker n|N)odes$/.test(text));
+  expect(new Set(titles).size).toBe(1);
+  for (const { texts } of steps) {
+    const names = texts('pods/default/web').flatMap((words) => words.filter((text) => text.includes('web-')));
+    expect(new Set(names.map((name) => name.startsWith('Pod '))).size).toBeLessThanOrEqual(1);
+  }
+});
+
+test('a load balancer is not called created by the cloud controller before the step of that controller', () => {
+  const { cluster, root } = playLean({ options: {}, setup: '', action: 'kubectl apply -f first-app.yaml' });
+  const flow = flowOf(cluster, root);
+  const own = flow.steps.find(({ actors }) => actors[0].part === 'cloud')?.number;
+  const first = flow.steps.find(({ number, atUs }) => {
+    const shown = architectureOf(drawnRows(cluster.picture(atUs)));
+    const scene = { width: 940, height: 456, cluster: shown, measure: tableMeasure, nowUs: atUs, flow, step: number };
+    return paintArchitecture(scene).parts.some(({ texts }) => texts.some(({ text }) => text.startsWith('created by')));
+  });
+  expect(first?.number).toBe(own ?? 0);
+});

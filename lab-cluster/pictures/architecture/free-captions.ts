@@ -16,6 +16,9 @@ import type { Sheet } from './sheet.ts';
 /** Gives the left ends of the places to try, for a text of this width. */
 type Places = (width: number) => readonly Point[];
 
+/** Only the room chooses the title of the nodes, so that it stays the same from step to step. */
+const WIDE_ROW = 600;
+
 export function addCaptions(sheet: Sheet, arrows: readonly Arrow[]): void {
   const { plan, cluster } = sheet;
   const { row, balancer } = plan;
@@ -44,7 +47,7 @@ export function addCaptions(sheet: Sheet, arrows: readonly Arrow[]): void {
       ({ x, y }) => !sheet.current || sheet.isFree(boxAt(x - 16, y - 6, 16, 12)),
     );
   if (plan.band === undefined)
-    addCaption(sheet, 'nodes', hasOnlyWorkers ? ['Worker nodes', 'Nodes'] : ['Nodes'], title, apart);
+    addCaption(sheet, 'nodes', [hasOnlyWorkers && row.width >= WIDE_ROW ? 'Worker nodes' : 'Nodes'], title, apart);
   const corner: Places = (width) => [
     at(cluster.cloud ? row.right - 2 - width : balancer.right + 10, balancer.midY + (cluster.cloud ? 10 : 0)),
   ];
@@ -57,10 +60,16 @@ export function addCaptions(sheet: Sheet, arrows: readonly Arrow[]): void {
   ];
   if (faults.length > 0) addCaption(sheet, 'outside', troubles, BAD, corner);
   else if (plan.hasTraffic && assumed.length > 0) addCaption(sheet, 'assumed', assumed, JOB, corner);
-  else if (plan.hasTraffic && sheet.isTaught('balancer'))
+  else if (plan.hasTraffic && sheet.isTaught('balancer') && !awaitsCloud(sheet))
     addCaption(sheet, 'origin', cluster.balancer.origin, JOB, corner);
   if (plan.isSplit && !cluster.isEtcdExternal && cluster.etcd.instances.some(({ standing }) => standing === 'leader'))
     addRaftCaption(sheet);
+}
+
+/** A replay may tell the cloud controller's step after others that took longer. */
+function awaitsCloud({ scene, current }: Sheet): boolean {
+  const own = scene.flow?.steps.find(({ actors }) => actors[0].part === 'cloud');
+  return own !== undefined && current !== undefined && current.number < own.number;
 }
 
 /** What the ≈ on a tile stands for. Empty if no tile has it. */

@@ -158,8 +158,7 @@ function paintPodWords(sheet: Sheet, pen: Pen, pod: ShownPod, room: Area): void 
   const own = objectName(pod.key);
   const names = [
     ...(role && role !== own ? [role] : []),
-    `Pod ${own}`,
-    `Pod ${withShortNames(own)}`,
+    ...namesWithKind(sheet, pen, pod, room.width - 1),
     ...nameForms(own).slice(1),
     own,
   ];
@@ -170,6 +169,16 @@ function paintPodWords(sheet: Sheet, pen: Pen, pod: ShownPod, room: Area): void 
   }
   pen.text(podName(pen, pod, names, room.width - 1), room.x, room.midY - (note.length > 0 ? 6 : 0));
   pen.text(note, room.x, room.midY + 6.3);
+}
+
+/** Only the forms that fit all pods of the workload, so that they are named alike. */
+function namesWithKind({ open }: Sheet, pen: Pen, { key, workload }: ShownPod, width: number): readonly string[] {
+  const siblings = open.flatMap(({ pods }) => pods).filter((pod) => workload !== '' && pod.workload === workload);
+  const forms = [(name: string) => `Pod ${name}`, (name: string) => `Pod ${withShortNames(name)}`];
+  const fits = (text: string): boolean => longestThatFits(pen.measure, [text], width, STRONG).length > 0;
+  return forms
+    .filter((form) => siblings.every((pod) => fits(form(objectName(pod.key)))))
+    .map((form) => form(objectName(key)));
 }
 
 /** The colour of the pod's state in the legend. */
