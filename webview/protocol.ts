@@ -156,7 +156,8 @@ export type FilmWish =
   | { readonly do: 'follow'; readonly act: number; readonly request: number };
 
 export interface RepairedFault {
-  readonly id: number;
+  /** Absent for a mistake, which has no report. */
+  readonly id?: number;
   readonly text: string;
   /** The action that repaired it. */
   readonly root: SpanId;

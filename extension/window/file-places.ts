@@ -102,19 +102,26 @@ export class FilePlaces implements vscode.Disposable {
    * Whether the file still is as it was applied, the field has changed in the cluster since, and Apply would set it
    * back.
    */
-  async isRestoredByApply({ object, path }: Field): Promise<boolean> {
+  async isRestoredByApply(field: Field): Promise<boolean> {
+    // The path of a whole spec or container does not say which of its fields is at fault.
+    const isSingleField = field.path.length > 1 && typeof field.path.at(-1) === 'string';
+    return isSingleField && (await this.fileThatReverts(field)) !== undefined;
+  }
+
+  /** The same for the field or any below it. Returns the name of the file, and the first such field. */
+  async fileThatReverts({ object, path }: Field): Promise<{ file: string; path: Field['path'] } | undefined> {
+    const source = this.#sources.of(object);
     const text = await this.#unchangedText(object);
-    if (text === undefined) return false;
+    if (source === undefined || text === undefined) return undefined;
     const [forecast] = await this.#lab.call('forecastTexts', {
       texts: [text],
       namespace: parseRef(object)?.namespace ?? 'default',
     });
     const { relation, fields = [] } = forecast?.objects[0] ?? {};
-    // The path of a whole spec or container does not say which of its fields is at fault.
-    const isSingleField = path.length > 1 && typeof path.at(-1) === 'string';
-    const isChanged = fields.some((field) => isSingleField && path.every((step, depth) => step === field[depth]));
     // An Apply of another text in the terminal makes this one count as edited.
-    return isChanged && (relation === 'drifted' || relation === 'edited');
+    if (relation !== 'drifted' && relation !== 'edited') return undefined;
+    const changed = fields.find((field) => path.every((step, depth) => step === field[depth]));
+    return changed && { file: this.#sources.nameOf(source.uri), path: changed };
   }
 
   /** Whether the file still is as it was applied, and does not have the field. */

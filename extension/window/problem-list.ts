@@ -110,7 +110,7 @@ export class ProblemList implements vscode.Disposable {
     for (const [index, problem] of problems.entries()) {
       const place = places[index];
       const line = (place?.range.start.line ?? 0) + 1;
-      if (place?.isInFile === true && blamedField(problem) === problem)
+      if (place?.isInFile === true)
         lines[faultyField(problem)] = place.name === undefined ? line : { file: place.name, line };
       if (place === undefined || place.isWarned || isNamedBy(findings, problem)) continue;
       const file = files.get(place.uri.toString()) ?? { uri: place.uri, diagnostics: [] };

@@ -198,6 +198,8 @@ export interface LineTraffic {
   readonly perSecond: number;
   /** What most failed requests got: `refused`, `timed out`, `status 503`. Empty if none failed. */
   readonly failure: string;
+  /** When the newest failed request began. Absent if none failed. */
+  readonly lastFailedUs?: number;
   /**
    * Calls that a new Service refused before its first pod was ready. After a retry, the other numbers leave them out.
    */

@@ -15,14 +15,21 @@ import { ADVICE } from './facts.ts';
 /** Nothing may say "ready" while calls fail. A caption about work in progress stays, because it is the likely cause. */
 export function withFailingCalls(view: ViewData, caption: Caption): Caption {
   const application = knownApplication(view);
-  const [worst, ...others] = application === undefined ? [] : failingCalls(application.diagram, application.traffic);
-  if (worst === undefined) return caption;
+  const failing = application === undefined ? [] : failingCalls(application.diagram, application.traffic);
+  const [worst, ...others] = failing.filter((call) => !isBeforeRepair(view, call));
+  if (worst === undefined)
+    return failing.length === 0 ? caption : { ...caption, caveat: 'The failed calls are from before the repair.' };
   const more = others.length === 0 ? '' : ` Calls also failed on ${plural(others.length, 'other link')}.`;
   const failure = failureText(worst, `from **${worst.from.name}** to **${worst.to.name}**`);
   const text = `In the last 60 s, ${failure.replace(/^\w/, (first) => first.toLowerCase())}${more}`;
   const offer = failureOffer(view, worst);
   if (caption.icon === 'clock') return { ...caption, text: `${caption.text} ${text}`, offer: caption.offer ?? offer };
   return { ...caption, icon: 'warning', tone: 'bad', text, offer };
+}
+
+function isBeforeRepair({ repaired, actions }: ViewData, { lastFailedUs }: FailingCall): boolean {
+  const repair = actions.find(({ root }) => root === repaired?.root);
+  return repair !== undefined && lastFailedUs !== undefined && lastFailedUs < repair.startUs;
 }
 
 /** The problem on the card may have nothing to do with the calls that fail. */

@@ -8,6 +8,7 @@ import { MESSY_CLUSTER, MESSY_PROBLEMS } from '../../lab-cluster/testing/fixture
 import { noticesOf, placeAmong } from '../stories/notices/notices.ts';
 import { viewOf } from '../dev/cluster-state.ts';
 import type { Tab } from '../protocol.ts';
+import { plural } from './format.ts';
 import type { ViewState } from './view-state.ts';
 
 let cluster: Cluster;
@@ -31,10 +32,13 @@ test.each([
 ] as const)('the card of the %s picture numbers the root causes apart from its %i other notices', (tab, others) => {
   const notices = noticesOf(viewWith(tab));
   const places = notices.map((_, index) => placeAmong(notices, index));
-  const numbered = (word: string, count: number) =>
-    Array.from({ length: count }, (_, index) => `${word} ${index + 1} of ${count}`);
+  const numbered = (word: string, count: number, rest: string) =>
+    Array.from({ length: count }, (_, index) => `${word} ${index + 1} of ${count}, and ${rest}`);
   expect(cluster.problemReport()?.problems).toHaveLength(MESSY_PROBLEMS);
-  expect(places.toSorted()).toEqual([...numbered('Notice', others), ...numbered('Problem', MESSY_PROBLEMS)]);
+  expect(places.toSorted()).toEqual([
+    ...numbered('Notice', others, plural(MESSY_PROBLEMS, 'problem')),
+    ...numbered('Problem', MESSY_PROBLEMS, plural(others, 'notice')),
+  ]);
 });
 
 test('a folded namespace does not count the cross on a call that may never be made', () => {

@@ -151,6 +151,10 @@ function outcomeOrWaiting(view: ViewData): Caption {
 
 function withRepaired({ repaired, lab }: ViewData, caption: Caption): Caption {
   if (repaired === undefined || repaired.root !== lab?.newest) return caption;
+  if (repaired.id === undefined) {
+    const hasWorked = caption.tone === 'ok' || caption.icon === 'assumed';
+    return hasWorked ? { ...caption, text: `${repaired.text} ${caption.text}` } : caption;
+  }
   return {
     ...caption,
     note: repaired.text,
@@ -224,7 +228,8 @@ function problemCaption(view: ViewData, problem: Notice, index: number, count: n
   return process === '' ? caption : { ...caption, offer: restartOffer(process) };
 }
 
-function repairOf({ sources, faultyLines }: ViewData, { manifest, field = '' }: Notice): Repair | undefined {
+function repairOf({ sources, faultyLines }: ViewData, notice: Notice): Repair | undefined {
+  const { field = '', blamed: manifest = notice.manifest } = notice;
   if (manifest === '') return undefined;
   const line = faultyLines[field];
   if (typeof line === 'object') return { object: manifest, source: line, line: line.line };

@@ -362,3 +362,19 @@ test('the undo of an edit in the terminal repairs a Service', () =>
       expect(await problems(user)).toEqual([]);
     },
   ));
+
+test.each([
+  ['the file', (user: User) => user.replaces('nginx:1.27', 'nginx:1.277').then(() => user.runs('applyFile')), true],
+  ['the terminal', (user: User) => user.types('kubectl set image deployment/web *=nginx:1.277'), false],
+])('a repair of a mistake in %s says whether the file still has it', (_, breaks, isNamed) =>
+  withUser({ files: { 'shop.yaml': deploymentText('web', 1, 'nginx:1.27') }, settings }, async (user) => {
+    await user.opens('shop.yaml');
+    await user.runs('applyFile');
+    await user.runs('openKubelabTerminal');
+    await problems(user);
+    await breaks(user);
+    await problems(user);
+    await user.runs('repair', user.app.verdicts.problems[0]?.remedy);
+    expect(user.transcript.includes('shop.yaml still has the mistake'), user.transcript).toBe(isNamed);
+  }),
+);

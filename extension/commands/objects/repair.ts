@@ -12,6 +12,7 @@ import type { ApiRequest, KubeObject, ObjectList } from '../../../lab-cluster/in
 import type { App } from '../../app.ts';
 import { defineCommand } from '../command.ts';
 import { newAction } from '../../kube/editor-action.ts';
+import { announceRepairedMistake } from './repaired-mistake.ts';
 
 const CONFIRMATIONS: Partial<Record<RemedyStep['do'], string>> = {
   'roll-back': ACTION_NAMES.undoRollout,
@@ -33,6 +34,7 @@ export const repair = defineCommand({
     const api = apiForAction(app.api, mark);
     for (const step of remedy.steps) await carryOut(app, api, step);
     app.clusterView.showLive();
+    await announceRepairedMistake(app, remedy);
     await app.rejections.continueAfter(remedy, mark);
   },
 });

@@ -20,6 +20,7 @@ interface Tally {
   early: number;
   firstUs: Micros;
   firstEarlyUs: Micros;
+  lastFailedUs?: Micros;
   readonly failures: Map<string, number>;
 }
 
@@ -55,7 +56,9 @@ export function trafficAt(
       }
       tally.total++;
       tally.firstUs = Math.min(tally.firstUs, request.startUs);
-      if (failure !== '') tally.failures.set(failure, (tally.failures.get(failure) ?? 0) + 1);
+      if (failure === '') continue;
+      tally.failures.set(failure, (tally.failures.get(failure) ?? 0) + 1);
+      tally.lastFailedUs = request.startUs;
     }
   }
   const assumed = new Set(diagram.lines.filter(({ isAssumed }) => isAssumed).map(({ key }) => key));
@@ -101,7 +104,7 @@ function wayKey({ from, origin, host, service, address, port, pod, choice, calls
 }
 
 /** The rate is that since the first request, so that new traffic shows its rate at once. */
-function summaryOf({ total, early, firstUs, failures }: Tally, nowUs: Micros): LineTraffic {
+function summaryOf({ total, early, firstUs, failures, lastFailedUs }: Tally, nowUs: Micros): LineTraffic {
   const elapsedUs = total === 1 ? WINDOW_US : Math.min(WINDOW_US, Math.max(SECOND_US, nowUs - firstUs));
   const counts = [...failures].sort(([, a], [, b]) => b - a);
   return {
@@ -109,6 +112,7 @@ function summaryOf({ total, early, firstUs, failures }: Tally, nowUs: Micros): L
     failed: counts.reduce((sum, [, count]) => sum + count, 0),
     perSecond: Number(((total * SECOND_US) / elapsedUs).toPrecision(2)),
     failure: counts[0]?.[0] ?? '',
+    ...(lastFailedUs !== undefined && { lastFailedUs }),
     ...(early > 0 && { early }),
   };
 }

@@ -7,7 +7,7 @@ import type { Mistake } from '../../manifests/application/model-types.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { failureNote } from './failure-note.ts';
 import type { ProblemRow } from './picture-types.ts';
-import { isCausedBy } from '../judge/cause.ts';
+import { type Cause, isCausedBy } from '../judge/cause.ts';
 import type { WhySource } from '../judge/question.ts';
 import { breakingEdit } from '../judge/revisions/breaking-edit.ts';
 import { type Why, whyOf } from '../judge/why.ts';
@@ -102,7 +102,7 @@ function withReading(row: ProblemRow, kind: string): ProblemRow {
 
 function observedRow(
   stored: KubeObject,
-  { cause, short, place, next, remedy, because: whole }: Why,
+  { cause, short, place: own, next, remedy, because: whole }: Why,
   { application, keyOf, source }: RowSources,
 ): Omit<ProblemRow, 'object' | 'title' | 'isNew'> | undefined {
   if (cause === undefined || short === undefined || source === undefined) return undefined;
@@ -111,6 +111,7 @@ function observedRow(
     workloadOf(stored) !== undefined && cause.object.kind !== 'Service'
       ? short
       : { state: short.ownState, because: whole, headline: undefined };
+  const place = droppingPolicy(cause) ?? own;
   const [other] =
     place === undefined || place.object.uid === stored.metadata.uid ? [] : application.around.named(place.object);
   const path = place?.path.length ? place.path : ['spec'];
@@ -126,4 +127,10 @@ function observedRow(
     cause,
     note: failureNote(cause, state, source),
   };
+}
+
+/** The pod whose call is dropped has no field that could repair that. */
+function droppingPolicy({ name, mistake, checked }: Cause): Why['place'] {
+  if (name !== 'policy-drops-request' || mistake !== undefined) return undefined;
+  return checked.find(({ object }) => object.kind === 'NetworkPolicy');
 }

@@ -48,6 +48,8 @@ function causeEvidence(cause: RequestCause): CardEvidence {
   const pair = mismatchOf(cause);
   const suspect = cause.fields?.[0];
   const advice = cause.advice === undefined ? [] : [{ title: ADVICE, value: [cause.advice.text] }];
+  // A policy may be right to drop a connection, so neither value is marked as the wrong one.
+  if (pair !== undefined && cause.blames === 'policy') return { cells: pair.map((field) => fieldCell(field, 'plain')) };
   if (pair !== undefined) return { cells: [fieldCell(pair[0], 'wrong'), fieldCell(pair[1], 'right')] };
   return { cells: [...(suspect === undefined ? [] : [fieldCell(suspect, 'plain')]), ...advice] };
 }

@@ -18,6 +18,8 @@ export interface Notice {
   readonly wrote: string;
   /** The object whose manifest can solve the problem. Empty if there is none, or if the editor underlines the error. */
   readonly manifest: string;
+  /** The object with the faulty field, if it is another one, such as a policy that drops its calls. */
+  readonly blamed?: string;
   /** What the user can do about an observed failure. */
   readonly advice?: string;
   readonly remedy?: Remedy | undefined;

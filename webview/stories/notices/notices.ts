@@ -1,6 +1,7 @@
 // Puts the card's notices in order, the most important first. What is wrong with an object comes from the cluster's
 // verdicts.
 import type { FaultMark, ProblemRow } from '../../../lab-cluster/index.ts';
+import { blamedField } from '../../../lab-cluster/pictures/counted-problems.ts';
 import { faultyField } from '../../protocol.ts';
 import { noteOf, shownApplication } from '../../store/application.ts';
 import { nameOf, plural, sentence } from '../../store/format.ts';
@@ -60,7 +61,9 @@ export function placeAmong(notices: readonly Notice[], index: number): string {
   const notice = notices[index] as Notice;
   const alike = notices.filter(({ isCounted }) => isCounted === notice.isCounted);
   const place = `${alike.indexOf(notice) + 1} of ${alike.length}`;
-  return `${notice.isCounted ? 'Problem' : 'Notice'} ${place}`;
+  const [own, other] = notice.isCounted ? ['Problem', 'notice'] : ['Notice', 'problem'];
+  const others = notices.length - alike.length;
+  return others === 0 ? `${own} ${place}` : `${own} ${place}, and ${plural(others, other)}`;
 }
 
 const sameActionUs = 1000;
@@ -112,12 +115,14 @@ function otherNotes(state: ViewData, known: readonly Notice[]): readonly Notice[
 
 function verdictNotice(row: ProblemRow, { pods }: Picture): Notice {
   const { object, path, repair, cause, note } = row;
+  const blamed = blamedField(row).object;
   const notice = {
     ...blankNotice,
     object,
     text: problemText(row),
     manifest: object,
     field: faultyField(row),
+    ...(blamed !== object && { blamed }),
     isCounted: true as const,
     ...(row.reading && { reading: row.reading }),
     ...(row.remedy && { remedy: row.remedy }),
@@ -131,7 +136,8 @@ function verdictNotice(row: ProblemRow, { pods }: Picture): Notice {
   // The events and the countdown are those of the pod.
   const problem = problemText({ ...row, title: nameOf(object), because: row.headline ?? row.because });
   const ready = [...pods.values()].filter((other) => other !== pod && other.workload === object && other.ready).length;
-  const text = ready === 0 ? problem : `${problem} It still has ${plural(ready, 'ready pod')}.`;
+  // A ready pod whose calls fail is no exception among the others.
+  const text = ready === 0 || pod.ready ? problem : `${problem} It still has ${plural(ready, 'ready pod')}.`;
   return { ...notice, object: podObject(pod), text, advice: repair, saw: note.log ?? `Pod status ${pod.status}` };
 }
 
