@@ -27,7 +27,7 @@ async function seesLenses(user: User): Promise<void> {
   await user.quietly(() => user.waits(3));
   const lenses = user.window.languages.lenses.get(user.editor.document) ?? [];
   const row = lenses.flatMap(({ command }) => command ?? []);
-  const [, menu = []] = (row.at(-1)?.arguments ?? []) as [string?, Action[]?];
+  const [, menu = []] = (row.find(({ title }) => title === 'More…')?.arguments ?? []) as [string?, Action[]?];
   const first = row.filter((_, index) => lenses[index]?.range.start.line === 0);
   const actions = menu.map(({ title, tooltip }) => (/Choose|Why/.test(title) ? `${title} (${tooltip})` : title));
   user.sees('CodeLenses', first.map(({ title }) => title).join(' | '), actions.join(', '));

@@ -6,10 +6,10 @@ import type { ProblemRow } from '../../../lab-cluster/index.ts';
 import { rollbackGoal } from '../../../lab-cluster/base/text/remedy.ts';
 import type { ObjectRef } from '../../../lab-cluster/clients/kubectl/resources.ts';
 
-/**
- * About what fits between the side bar and the cluster view on a screen of 1366 px. VS Code cuts off the rest of a row.
- */
+/** A longer row leaves out details. */
 const ROOM_CHARACTERS = 68;
+/** What fits between the side bar and the cluster view on a screen of 1366 px. VS Code cuts off the rest of a row. */
+const VISIBLE_CHARACTERS = 53;
 
 /** Its arguments are the title of the menu and the actions. */
 export const MORE_COMMAND = 'kubelab.showLensActions';
@@ -74,12 +74,18 @@ export interface Row {
 export const LOADING: State = { mark: 'loading', text: 'loading' };
 
 /** What a crowded row leaves out, in this order. Its menu and its tooltips still have everything. */
-const DETAILS = ['second request', 'suggestion', 'second Apply', 'title', 'trial', 'effect', 'state'] as const;
+const DETAILS = ['second request', 'suggestion', 'second Apply', 'title', 'effect', 'state'] as const;
 
 export function lensesOfRow(row: Row): readonly vscode.Command[] {
   for (let dropped = 0; ; dropped++) {
     const lenses = lensesWith(row, (detail) => DETAILS.indexOf(detail) >= dropped);
-    if (dropped === DETAILS.length || widthOf(lenses) <= ROOM_CHARACTERS) return lenses;
+    const pinned = lenses.filter((lens) => lens === row.trial || lens.command === MORE_COMMAND);
+    const others = lenses.filter((lens) => !pinned.includes(lens));
+    const fitting = others.filter((_, at) => widthOf([...others.slice(0, at + 1), ...pinned]) <= VISIBLE_CHARACTERS);
+    if (fitting.length === others.length) return lenses;
+    // What if? and More… move ahead of whatever would push them out of sight.
+    if (dropped === DETAILS.length || (fitting.length > 0 && widthOf(lenses) <= ROOM_CHARACTERS))
+      return [...fitting, ...pinned, ...others.slice(fitting.length)];
   }
 }
 
@@ -103,7 +109,7 @@ function lensesWith(row: Row, has: (detail: (typeof DETAILS)[number]) => boolean
   // A problem keeps its Why?, and a row without a menu has no other place for its action.
   const isSuggested = has('suggestion') || state?.isProblem === true || more === undefined;
   const shownRequests = has('second request') ? requests : requests.slice(0, 1);
-  const actions = new Set([has('trial') ? trial : undefined, isSuggested ? suggested : undefined, ...shownRequests]);
+  const actions = new Set([trial, isSuggested ? suggested : undefined, ...shownRequests]);
   return [...first, state && stateLens(state, has('state')), ...actions, last ?? more].filter(
     (lens) => lens !== undefined,
   );

@@ -83,11 +83,11 @@ const titlesOf = (row: Parameters<typeof lensesOfRow>[0]): string =>
     .join(' | ');
 
 test.each<[State, string]>([
-  [{ mark: 'plain', text: 'edited' }, 'Apply File (2 objects) | Apply | edited | Diff | More…'],
-  [{ mark: 'plain', text: 'not in the cluster' }, 'Apply File (2 objects) | Apply | not in the cluster | More…'],
+  [{ mark: 'plain', text: 'edited' }, 'Apply File (2 objects) | Apply | edited | More… | Diff'],
+  [{ mark: 'plain', text: 'not in the cluster' }, 'Apply File (2 objects) | Apply | More… | not in the cluster'],
   [
     { mark: 'plain', text: '12 pods run an older version' },
-    'Apply File (2 objects) | 12 pods run an older version | More…',
+    'Apply File (2 objects) | More… | 12 pods run an older version',
   ],
   [
     {
@@ -96,7 +96,7 @@ test.each<[State, string]>([
       text: '0/3 ready, failing: CreateContainerError',
       gist: 'failing: CreateContainerError',
     },
-    'Apply File | failing: CreateContainerError | Diff | More…',
+    'Apply File | More… | failing: CreateContainerError | Diff',
   ],
 ])('a crowded first row drops details, and changes no word: %j', (state, expected) => {
   const applyFile = { ...action('Apply File'), detail: ' (2 objects)' };
@@ -109,16 +109,41 @@ test.each<[State, string]>([
     menu: [action('Diff')],
   };
   expect(titlesOf(row)).toBe(expected);
-  const menu = lensesOfRow(row).at(-1)?.arguments?.[1];
+  const menu = lensesOfRow(row).find(({ title }) => title === 'More…')?.arguments?.[1];
   expect(menu).toEqual(expected.includes('| Apply |') ? row.menu : [row.apply, ...row.menu]);
 });
 
 test.each([
-  ['10.96.0.80:80', undefined, 'Apply | 10.96.0.80:80 | Open My App | Send Request | More…'],
-  ['has no external address', action('Why?'), 'Apply | has no external address | Why? | Open My App | More…'],
+  ['10.96.0.80:80', undefined, 'Apply | 10.96.0.80:80 | Open My App | More… | Send Request'],
+  ['has no external address', action('Why?'), 'Apply | has no external address | Why? | More… | Open My App'],
 ])('the row of a Service with the state "%s" keeps Open My App', (text, why, expected) => {
   const state = { mark: 'plain', isProblem: why !== undefined, text } as const;
   expect(
     titlesOf({ subject: '', apply: action('Apply'), state, suggested: why ?? requests[0], requests, menu: requests }),
+  ).toBe(expected);
+});
+
+test.each([
+  [[': adds 2 pods'], 'edited', 'Apply: adds 2 pods | edited | What if? | More…'],
+  [
+    [': replaces 2 pods, adds 2 pods', ': replaces 2 pods, …'],
+    'edited',
+    'Apply: replaces 2 pods, … | What if? | More… | edited',
+  ],
+  [
+    [': replaces 2 pods'],
+    'changed in the cluster',
+    'Apply: replaces 2 pods | What if? | More… | changed in the cluster',
+  ],
+  [
+    [': needs namespace a-namespace-with-a-long-name first'],
+    'edited',
+    'What if? | More… | Apply: needs namespace a-namespace-with-a-long-name first | edited',
+  ],
+])('What if? and More… stay in sight beside the effect %j and the state "%s"', (endings, text, expected) => {
+  const trial = action('What if?');
+  const state = { mark: 'differs', text } as const;
+  expect(
+    titlesOf({ subject: '', apply: action('Apply'), endings, state, trial, suggested: undefined, menu: [trial] }),
   ).toBe(expected);
 });

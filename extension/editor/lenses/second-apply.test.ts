@@ -35,9 +35,11 @@ scenario(
     await user.closesTab();
     await user.opens('shop.yaml');
     await applies(user);
-    expect(lensRowsOf(user).get(0)?.at(-1)?.arguments?.[1]).toContainEqual(
-      expect.objectContaining({ title: 'Roll Back' }),
-    );
+    expect(
+      lensRowsOf(user)
+        .get(0)
+        ?.find(({ title }) => title === 'More…')?.arguments?.[1],
+    ).toContainEqual(expect.objectContaining({ title: 'Roll Back' }));
     await user.quietly(() =>
       user.runs('undoRollout', { plural: 'deployments', namespace: 'default', name: 'web' }, 'previous'),
     );

@@ -48,7 +48,7 @@ export const customResources: readonly SuiteTest[] = [
       await until(
         'the state of the boat',
         () => lensesOf(both),
-        (titles) => titles[2] === '≈ in the cluster',
+        (titles) => titles.filter((title) => title !== 'More…')[2] === '≈ in the cluster',
       );
       await untilProblems(await openText(boat.replace('5', '8')), /at most 7/);
       await executeCommand('kubelab.editObject', { plural: 'boats.harbor.example', namespace: 'default', name: 'ada' });

@@ -25,7 +25,7 @@ export const running: readonly SuiteTest[] = [
       await until(
         'the lens',
         () => lensesOf(document),
-        (lenses) => lenses.join(' | ') === 'Apply: replaces 3 pods, adds 2 pods | edited | More…',
+        (lenses) => lenses.join(' | ') === 'Apply: replaces 3 pods, … | What if? | More… | edited',
       );
       await clickLens(document, 'edited');
       const diff = await until(
