@@ -135,6 +135,8 @@ export type Repair = Advice & {
    * The same as changes of the mistake's object, if only one repair makes sense. The editor offers them as a quick fix.
    */
   readonly edits?: readonly FieldEdit[] | undefined;
+  /** Changes that may be what the author means. The editor offers them too, but nothing ever picks one for the user. */
+  readonly choices?: readonly { readonly text: string; readonly edits: readonly FieldEdit[] }[] | undefined;
 };
 
 export type FieldEdit =

@@ -15,7 +15,7 @@ export interface TextChange {
 export interface Fix {
   readonly title: string;
   readonly changes: readonly TextChange[];
-  /** It only hides the problem, so Auto Fix must not choose it. */
+  /** It only hides the problem, or it is a guess, so Auto Fix must not choose it. */
   readonly isLastResort?: boolean;
   /**
    * It keeps every value, and the author can have meant nothing else. Fix All applies it, if it is the problem's first

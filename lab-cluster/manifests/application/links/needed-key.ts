@@ -6,7 +6,7 @@ import { safe } from '../../../base/text/repair-harm.ts';
 import { defineWording } from '../finding.ts';
 import { alternativesOf, isUnreadable, secretMakers } from '../look-up.ts';
 import { keysMadeBy } from '../made-secrets.ts';
-import type { Finding, Link, ObjectName } from '../model-types.ts';
+import type { Finding, Link, ObjectName, Repair } from '../model-types.ts';
 import { brokenLink, replacement, unknownLink } from '../named-link.ts';
 import { nearMisses } from '../near-miss.ts';
 import { nearestOrAll, rows } from '../note-rows.ts';
@@ -27,7 +27,10 @@ const causes = defineWording({
       because: `it needs the key ${key}, which ${wants.kind} ${wants.name} does not have${keys.length === 0 ? '; it is empty' : alternativesOf(key, keys, near)}`,
       repair:
         near === undefined || path === undefined
-          ? safe(`Add the key to the ${wants.kind}${path === undefined ? '' : ', or correct it here'}`)
+          ? {
+              ...safe(`Add the key to the ${wants.kind}${path === undefined ? '' : ', or correct it here'}`),
+              ...(path && { choices: keyChoices(key, keys, path) }),
+            }
           : replacement({ path }, near, safe(`Correct the key to ${near}`)),
       note: {
         title: `${wants.kind} ${wants.name} lacks this key.`,
@@ -63,7 +66,7 @@ export function withKey(
   if (isUnreadable(wants, around)) return unknownLink(ends, `a manifest of ${named} cannot be read`, targets);
   if (around.scope === 'files' && keys.length === 0)
     return unknownLink(ends, `${named} is empty, so a program may fill it`, targets);
-  // A key with further words may hold something else, so a quick fix would only guess.
+  // A key with further words may hold something else, so only the user may choose it.
   const typos = nearMisses(key, keys).flatMap(({ name, likeness }) => (likeness === 'typo' ? [name] : []));
   const near = path && bestName({ from: link.from, path }, key, typos, around);
   const holders = near === undefined && path?.includes('configMapKeyRef') ? secretsWith(key, wants, around) : [];
@@ -73,6 +76,14 @@ export function withKey(
   };
   const about = [wants.kind, wants.namespace, wants.name, key];
   return brokenLink(ends, { name: 'missing-key', about, ...effect, path: path ?? link.path, ...cause }, targets);
+}
+
+const MAX_CHOICES = 4;
+
+function keyChoices(key: string, keys: readonly string[], path: Path): Repair['choices'] {
+  const likely = nearestOrAll(key, keys);
+  if (likely.length > MAX_CHOICES) return [];
+  return likely.map((value) => ({ text: `Use the key ${value}`, edits: [{ op: 'set', path, value }] }));
 }
 
 function secretsWith(key: string, { namespace }: ObjectName, around: Surroundings): readonly string[] {

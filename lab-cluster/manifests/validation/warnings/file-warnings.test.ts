@@ -377,3 +377,17 @@ test('in a long document, only the first warnings get a quick fix', () => {
     1, 1, 1, 0, 0,
   ]);
 });
+
+test.each([
+  ['ConfigMap', 'app-mode', 'mode: ZmFzdA==, size: ZmFzdA==', ['mode']],
+  ['Secret', 'db-password', 'password: c2VjcmV0, user: c2VjcmV0', ['password']],
+  ['Secret', 'token', 'password: c2VjcmV0, user: c2VjcmV0', ['password', 'user']],
+])('for a %s without the key %s, the user can choose an existing key', (kind, key, data, offered) => {
+  const textWith = (wanted: string): string =>
+    `${user('settings', wanted).replace('configMap', kind === 'Secret' ? 'secret' : '$&')}---\n${head(kind, 'settings')}data: {${data}}\n`;
+  const fixes = problemsIn({ 'a.yaml': textWith(key) })[0]?.fixes ?? [];
+  expect(fixes.slice(0, -1).map(({ title }, at) => [title, fixed(textWith(key), at)])).toEqual(
+    offered.map((each) => [`Use the key ${each}`, textWith(each)]),
+  );
+  expect(fixes.every(({ isLastResort }) => isLastResort)).toBe(true);
+});

@@ -2,7 +2,7 @@
 // the document.
 import { bytesOfBase64 } from '../../../base/text/base64.ts';
 import { decodeUtf8 } from '../../../base/text/utf8.ts';
-import type { FieldEdit, Mistake, Outcome } from '../../application/model-types.ts';
+import type { FieldEdit, Mistake, Outcome, Repair } from '../../application/model-types.ts';
 import { valueAt } from '../../../clients/kubectl/values.ts';
 import { type FieldPath, firstLine, placeOf, type Range, underline } from '../field-ranges.ts';
 import type { Fix, Problem, Purpose } from '../manifest-types.ts';
@@ -37,8 +37,9 @@ export function mistakeProblems(
   const before = known.get(written);
   const problems = new Map(
     mistakes.map((found) => {
-      if (found.repair.edits !== undefined) budget.characters -= document.text.length;
-      const mistake = budget.characters < 0 ? { ...found, repair: { ...found.repair, edits: undefined } } : found;
+      budget.characters -= document.text.length * offersOf(found.repair, purpose).length;
+      const inWords = { ...found.repair, edits: undefined, choices: undefined };
+      const mistake = budget.characters < 0 ? { ...found, repair: inWords } : found;
       const key = JSON.stringify({ ...mistake, object: purpose });
       return [key, before?.get(key) ?? problemOf(document, written, mistake, purpose)];
     }),
@@ -53,9 +54,13 @@ function problemOf(document: WrittenDocument, written: WrittenObject, mistake: M
   const { kind, metadata } = written.object;
   const message = `${mistake.heading ?? OUTCOMES[outcome]}: ${kind} ${metadata.name} ${state}: ${because}. ${repair.text}.`;
   const range = faultyRange(document, written, mistake.path);
-  const edits = (repair.edits ?? []).map((edit) => writtenEdit(written, edit));
-  const change = editedFields(text, edits);
-  const fixes: Fix[] = change === undefined ? [] : [{ title: repair.text, changes: [change] }];
+  const fixes = offersOf(repair, purpose).flatMap(({ edits, ...fix }): Fix[] => {
+    const change = editedFields(
+      text,
+      edits.map((edit) => writtenEdit(written, edit)),
+    );
+    return change === undefined ? [] : [{ ...fix, changes: [change] }];
+  });
   // JSON has no comments.
   if (purpose === 'editor' && !isJsonText(text))
     fixes.push({
@@ -64,6 +69,14 @@ function problemOf(document: WrittenDocument, written: WrittenObject, mistake: M
       isLastResort: true,
     });
   return { ...range, severity: 'warning', code: name, outcome, message, fixes };
+}
+
+type Offer = Omit<Fix, 'changes'> & { readonly edits: readonly FieldEdit[] };
+
+function offersOf({ text, edits, choices = [] }: Repair, purpose: Purpose): readonly Offer[] {
+  if (edits !== undefined) return [{ title: text, edits }];
+  if (purpose !== 'editor') return [];
+  return choices.map((choice) => ({ title: choice.text, edits: choice.edits, isLastResort: true }));
 }
 
 /** The text to underline for a field of the stored object. */
