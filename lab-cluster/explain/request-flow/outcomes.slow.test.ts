@@ -137,6 +137,15 @@ test('a command that fails in a pod is red', () => {
   );
 });
 
+test.each(['kubectl exec web -- sh -c', 'ssh node-1'])(
+  'a session of %s that the user has interrupted is not red',
+  (start) => {
+    const text = tell({ setup: apply(pod('web', 'nginx')), action: `${start} 'exit 130' || true` });
+    expect(text).toContain('130');
+    expect(text).not.toContain('✗');
+  },
+);
+
 test('a pod that a Service publishes before it is ready does not count as ready', () => {
   const text = tell({
     action: apply(pod('web', 'nginx', init('sleep 600')), service('web', 'publishNotReadyAddresses: true')),

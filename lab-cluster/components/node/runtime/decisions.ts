@@ -92,11 +92,21 @@ export const containerExited = defineDecision<ExitRecord>({
 });
 
 /** The command of `attach` is empty. */
+interface SessionEnd {
+  readonly exitCode: number;
+  /** The user has left the session, so its exit code is no failure. */
+  readonly isLeft?: true;
+}
+
+function outcomeOfSession({ exitCode, isLeft }: SessionEnd): 'acted' | 'failed' {
+  return exitCode === 0 || isLeft === true ? 'acted' : 'failed';
+}
+
 export const commandEnded = defineDecision<
-  { readonly command: readonly string[] } & ({ readonly exitCode: number } | { readonly startError: string })
+  { readonly command: readonly string[] } & (SessionEnd | { readonly startError: string })
 >({
   name: 'runtime.command',
-  outcome: (end) => ('exitCode' in end && end.exitCode === 0 ? 'acted' : 'failed'),
+  outcome: (end) => ('exitCode' in end ? outcomeOfSession(end) : 'failed'),
   words: (end) => ({
     saw:
       'exitCode' in end
@@ -105,9 +115,9 @@ export const commandEnded = defineDecision<
   }),
 });
 
-export const loginEnded = defineDecision<{ readonly command: string; readonly exitCode: number }>({
+export const loginEnded = defineDecision<{ readonly command: string } & SessionEnd>({
   name: 'sshd.login',
-  outcome: ({ exitCode }) => (exitCode === 0 ? 'acted' : 'failed'),
+  outcome: outcomeOfSession,
   words: ({ command, exitCode }) => ({ saw: `${command || 'The shell'} ended with exit code ${exitCode}` }),
 });
 

@@ -21,6 +21,7 @@ import { showProfiles } from './isolation/app-armor.ts';
 import { installNodeSystem } from './node-system.ts';
 import { simOfContainer } from './patience.ts';
 import { runtimeOf } from './products/registry.ts';
+import { hasUserLeft } from './session-result.ts';
 import { standardStreams, statusOf } from './session-service.ts';
 import { type SessionExchange, SessionStreams } from './session-streams.ts';
 import { runForClient } from './unix-processes.ts';
@@ -79,7 +80,9 @@ export function* serveLogin(
   const end = yield* runForClient(sim, { system, command, client: span, product: runtimeOf(sim.machine) }, streams);
   system.signalEntry('KILL');
   const code = 'exitCode' in end ? end.exitCode : 126;
-  server.trace.end(span, { ...loginEnded({ command: login.command, exitCode: code }), code });
+  const isLeft = 'exitCode' in end && hasUserLeft(code, { command: login.command || 'bash', tty: login.tty });
+  const decision = loginEnded({ command: login.command, exitCode: code, ...(isLeft && { isLeft }) });
+  server.trace.end(span, { ...decision, code: isLeft ? 0 : code });
   session.send({ type: 'exit', status: statusOf({ exitCode: code }, command, '') });
   session.end();
 }

@@ -13,6 +13,7 @@ import type { CommandEnd, ProcessStreams } from './container-processes.ts';
 import type { CriReply, CriSandbox, CriSessionRequest } from './cri.ts';
 import type { Daemon } from './daemon.ts';
 import { commandEnded, connectionEnded } from './decisions.ts';
+import { hasUserLeft } from './session-result.ts';
 import { hexIdentifier } from './identifier.ts';
 import { type SessionExchange, SessionStreams } from './session-streams.ts';
 
@@ -70,7 +71,9 @@ function* runCommand(daemon: Daemon, request: CommandRequest, exchange: SessionE
     );
   const command = request.op === 'Exec' ? request.command : [];
   const code = 'exitCode' in ended ? ended.exitCode : 126;
-  sim.trace.end(span, { ...commandEnded({ command, ...ended }), uid: container.podUid, code });
+  const isLeft = 'exitCode' in ended && hasUserLeft(code, { command: command.join(' '), tty: request.tty });
+  const decision = commandEnded({ command, ...ended, ...(isLeft && { isLeft }) });
+  sim.trace.end(span, { ...decision, uid: container.podUid, code: isLeft ? 0 : code });
   if (code !== 0) daemon.onCommandFailed?.(span, command);
   session.send({ type: 'exit', status: statusOf(ended, command, hexIdentifier(`exec ${container.id} ${span.span}`)) });
   session.end();

@@ -1,0 +1,18 @@
+// Tells the usual ways to leave an exec, attach or ssh session from the failure of its command.
+
+const CTRL_C_EXIT_CODE = 130;
+/** Higher codes tell of a signal, such as the kill of the container. */
+const MAX_PLAIN_EXIT_CODE = 128;
+const SHELL = /^(?:sudo )?(?:\S*\/)?(?:ba|a|da|z)?sh(?: -[il]+| --login)*$|^sudo -[is]$/;
+
+/**
+ * A shell passes on the code of the last command that was typed into it, and Ctrl+C is how one ends a program such as
+ * `tail -f`. Neither says that anything is wrong with the pod or the node.
+ */
+export function hasUserLeft(
+  exitCode: number,
+  { command, tty }: { readonly command: string; readonly tty: boolean },
+): boolean {
+  const isInteractiveShell = tty && SHELL.test(command);
+  return exitCode === CTRL_C_EXIT_CODE || (isInteractiveShell && exitCode <= MAX_PLAIN_EXIT_CODE);
+}
