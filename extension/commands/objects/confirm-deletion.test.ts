@@ -9,7 +9,7 @@ const web = of('deployments', 'web');
 test('names the object, its dependents and the action', () => {
   expect(deletionQuestion([web], [of('replicasets', 'web-1'), of('pods', 'web-1-a')])).toEqual({
     message: 'Delete Deployment web?',
-    detail: 'Deleted along with it:\nReplicaSet web-1\nPod web-1-a',
+    detail: 'It will be removed from namespace default.\nDeleted along with it:\nReplicaSet web-1\nPod web-1-a',
     action: 'Delete Deployment',
   });
 });

@@ -4,6 +4,7 @@ import { resourceByPlural } from '../../kube/resources.ts';
 import type { App } from '../../app.ts';
 import type { Question } from '../../notifications.ts';
 import { findDependents } from '../../kube/dependents.ts';
+import { placeOf } from './object-place.ts';
 
 /** A dialog with more lines than this does not fit on a small screen. */
 const maxNamed = 8;
@@ -16,10 +17,7 @@ export async function confirmDeletion(app: App, refs: readonly ObjectRef[], sour
 
 /** It always asks, because one Enter too many picks the first object of a list. */
 export async function confirmPickedDeletion(app: App, ref: ObjectRef): Promise<boolean> {
-  const dependents = await findDependents(app.store, [ref]);
-  const question = deletionQuestion([ref], dependents);
-  const place = ref.namespace === undefined ? 'the cluster' : `namespace ${ref.namespace}`;
-  return app.confirm(dependents.length > 0 ? question : { ...question, detail: `It will be removed from ${place}.` });
+  return app.confirm(deletionQuestion([ref], await findDependents(app.store, [ref])));
 }
 
 export function deletionQuestion(
@@ -32,9 +30,11 @@ export function deletionQuestion(
   const what = isOne ? title(only) : `${refs.length} objects`;
   const named = dependents.slice(0, maxNamed).map(title);
   const more = dependents.length > maxNamed ? [`and ${dependents.length - maxNamed} more`] : [];
+  const where = isOne ? [`It will be removed from ${placeOf(only)}.`] : [];
+  const along = dependents.length === 0 ? [] : [`Deleted along with ${isOne ? 'it' : 'them'}:`, ...named, ...more];
   return {
     message: `Delete ${what}${isOne || source === undefined ? '' : ` of ${source}`}?`,
-    detail: [`Deleted along with ${isOne ? 'it' : 'them'}:`, ...named, ...more].join('\n'),
+    detail: [...where, ...along].join('\n'),
     action: isOne ? `Delete ${kindOf(only)}` : `Delete ${refs.length} Objects`,
   };
 }

@@ -3,6 +3,7 @@
 import { ACTION_NAMES } from '../../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../../vscode.ts';
 import { defineCommand } from '../command.ts';
+import { placeOf } from './object-place.ts';
 import { changeWorkload, type WorkloadTarget, workloadTarget } from './workload-change.ts';
 
 const scalable = ['deployments', 'statefulsets', 'replicasets', 'replicationcontrollers'];
@@ -27,7 +28,7 @@ export const scale = defineCommand({
 
 async function askForReplicas({ ref, resource, object }: WorkloadTarget): Promise<number | undefined> {
   const text = await vscode.window.showInputBox({
-    title: `Scale ${resource.kind} ${ref.name}`,
+    title: `Scale ${resource.kind} ${ref.name} in ${placeOf(ref)}`,
     prompt: 'How many pods should it have?',
     value: String(object.spec?.replicas ?? 1),
     validateInput: (value) =>

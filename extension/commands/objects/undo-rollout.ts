@@ -11,6 +11,7 @@ import { isMap, valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
 import { rollbackGoal } from '../../../lab-cluster/base/text/remedy.ts';
 import { showInformation } from '../../notifications.ts';
 import { defineCommand } from '../command.ts';
+import { placeOf } from './object-place.ts';
 import { changeWorkload, rollingWorkloads, workloadTarget } from './workload-change.ts';
 import { templateChanges } from '../../kube/template-changes.ts';
 
@@ -70,6 +71,11 @@ async function pickRevision(
   }));
   const placeHolder = `Roll ${ref.name} back to which revision? Each says what it would change.`;
   return (
-    await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true })
+    await vscode.window.showQuickPick(items, {
+      title: `${title} ${ref.name} in ${placeOf(ref)}`,
+      placeHolder,
+      matchOnDescription: true,
+      matchOnDetail: true,
+    })
   )?.revision;
 }
