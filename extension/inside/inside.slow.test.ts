@@ -9,6 +9,7 @@ import { deploymentText } from '../test/manifests.ts';
 import { hides } from '../test/stand-in/secrets.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
+import { changeFile } from './change-file.ts';
 import { showField } from './show-field.ts';
 
 const panelOf = (user: User) => user.window.panels.find('kubelab.cluster');
@@ -103,3 +104,17 @@ test.each(['why', 'lookInside'])('during a question, %s says that the answer com
     );
   }),
 );
+
+test('a double click on Write changes the file once, and both clicks say so', () =>
+  withUser({ files: { 'web.yaml': deploymentText('web', 1) } }, async (user) => {
+    await user.opens('web.yaml');
+    await user.runs('applyFile', user.uri('web.yaml'));
+    const place = { object: 'deployments/default/web', path: ['spec', 'replicas'], container: undefined };
+    const click = () => changeFile(user.app, [{ ...place, before: 1, after: 4, written: 4 }], 'write');
+    const written = 'Written to web.yaml, but not applied.';
+    expect(await user.does('clicks twice', () => Promise.all([click(), click()]))).toEqual([written, written]);
+    expect(user.editor.document.getText()).toBe(deploymentText('web', 4));
+    await user.replaces('replicas: 4', 'replicas: 1');
+    expect(await user.does('clicks again after an undo', click)).toBe(written);
+    expect(user.editor.document.getText()).toBe(deploymentText('web', 4));
+  }));
