@@ -97,9 +97,7 @@ describe('the past', () => {
     lab.wait(900);
     const { text, complete, keyframes } = await lab.call('reach', {});
     expect(keyframes).toBeGreaterThan(0);
-    expect(text[0]).toMatch(
-      /^You can view or restore any revision since revision \d+ \(00:\d\d:\d\d\)\. Before it, \d+ keyframes go back to/,
-    );
+    expect(text[0]).toMatch(/^You can view or restore any revision since \d+ \(00:\d\d:\d\d\), and some earlier ones/);
     const kept = new Set((await lab.call('timeline', {})).revisions.map(({ revision }) => revision));
     const revision = [2, 3, 4].map((before) => complete.revision - before).find((each) => !kept.has(each)) ?? 0;
     await expect(lab.call('restore', { revision })).rejects.toThrow(/is no longer kept: the nearest kept one is \d+/);

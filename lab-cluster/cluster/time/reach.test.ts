@@ -16,8 +16,8 @@ test('names keyframes and a full log only if there are some', () => {
   ]).toEqual([
     'You can view or restore any revision since revision 9 (01:02:05).',
     'You can rewind to any moment from 00:00:01 to now.',
-    'You can view or restore any revision since revision 9 (01:02:05). Before it, 4 keyframes go back to revision 1 (00:00:00).',
-    'You can rewind to any moment from 00:00:01 to 00:01:00, when the log of inputs became full.',
+    'You can view or restore any revision since 9 (01:02:05), and some earlier ones.',
+    'You can rewind from 00:00:01 to 00:01:00, when the log of inputs became full.',
   ]);
 });
 

@@ -45,19 +45,15 @@ export function clockOf(timeUs: Micros): string {
     .join(':');
 }
 
-/** Two sentences for users. */
-export function reachText({
-  oldest,
-  complete,
-  keyframes,
-  rewindFromUs,
-  rewindBeforeUs,
-}: Reach): readonly [string, string] {
-  const since = ({ revision, timeUs }: KeptRevision): string => `revision ${revision} (${clockOf(timeUs)})`;
-  const earlier = keyframes === 0 ? '' : ` Before it, ${keyframes} keyframes go back to ${since(oldest)}.`;
-  const end = rewindBeforeUs === undefined ? 'now' : `${clockOf(rewindBeforeUs)}, when the log of inputs became full`;
+/** Two sentences for users. Each is the placeholder of a picker, which cuts off what doesn't fit on one line. */
+export function reachText({ complete, keyframes, rewindFromUs, rewindBeforeUs }: Reach): readonly [string, string] {
+  const since = `${complete.revision} (${clockOf(complete.timeUs)})`;
   return [
-    `You can view or restore any revision since ${since(complete)}.${earlier}`,
-    `You can rewind to any moment from ${clockOf(rewindFromUs)} to ${end}.`,
+    keyframes === 0
+      ? `You can view or restore any revision since revision ${since}.`
+      : `You can view or restore any revision since ${since}, and some earlier ones.`,
+    rewindBeforeUs === undefined
+      ? `You can rewind to any moment from ${clockOf(rewindFromUs)} to now.`
+      : `You can rewind from ${clockOf(rewindFromUs)} to ${clockOf(rewindBeforeUs)}, when the log of inputs became full.`,
   ];
 }

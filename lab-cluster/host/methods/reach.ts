@@ -1,6 +1,6 @@
 // Says which part of the past can be reached, and how exactly. With a revision or an instant, it also returns the
 // nearest kept revision.
-import { reachText } from '../../cluster/time/reach.ts';
+import { clockOf, reachText } from '../../cluster/time/reach.ts';
 import { TimeTravel } from '../time-travel.ts';
 import { defineMethod } from './method.ts';
 import { goal } from './time-checks.ts';
@@ -18,11 +18,13 @@ export const reach = defineMethod({
     const isBeforeRestart = time.isBeforeRestart(timeUs === undefined ? { revision: wanted } : { timeUs });
     const [kept, replayed] = reachText(time.reach);
     const reachesEarlier = time.isBeforeRestart({ timeUs: time.reach.rewindFromUs - 1 });
-    const isOpenEnded = reachesEarlier && time.reach.rewindBeforeUs === undefined;
-    const earlier = reachesEarlier ? ' It also reaches the time before the restart.' : '';
-    const rewinds = isOpenEnded
-      ? 'You can rewind to any moment, also before the cluster last started.'
-      : replayed + earlier;
+    const rewinds = reachesEarlier ? acrossRestarts(time.reach.rewindBeforeUs) : replayed;
     return { ...time.reach, text: [kept, rewinds] as const, nearest, isBeforeRestart };
   },
 });
+
+function acrossRestarts(logFullUs: number | undefined): string {
+  return logFullUs === undefined
+    ? 'You can rewind to any moment, also before the cluster last started.'
+    : `You can rewind to any moment before ${clockOf(logFullUs)}, when the log of inputs became full.`;
+}

@@ -86,7 +86,10 @@ describe('after a repetition that leads elsewhere', () => {
 
   test('a fork reaches the repeated past, which is labelled, and a bookmark leads back', async () => {
     const { lab } = await open(withOtherNames);
-    expect(await lab.call('reach', { timeUs: earlyUs })).toMatchObject({ isBeforeRestart: true });
+    expect(await lab.call('reach', { timeUs: earlyUs })).toMatchObject({
+      isBeforeRestart: true,
+      text: [expect.any(String), 'You can rewind to any moment, also before the cluster last started.'],
+    });
     const { left, state } = await lab.call('fork', { timeUs: earlyUs });
     expect([state.timeUs, state.past?.repeatedUntilUs, hasLateMap(lab)]).toEqual([earlyUs, earlyUs, false]);
     expect(lab.type('kubectl get deployments -o name')).toBe('deployment.apps/web');
