@@ -42,6 +42,12 @@ const causes = defineWording({
     because: 'exists only on your computer, where it was built, and nodes pull their images from a registry',
     repair: safe(`Push it with docker push ${found.full}, or with podman push`),
   }),
+  pushedElsewhere: ({ image, pushed }: { image: string; pushed: string }) => ({
+    because: hasRegistry(image)
+      ? 'does not exist under that name'
+      : 'has no registry in its name, so the node looks for it on Docker Hub',
+    repair: safe(`Use the full name, ${pushed}`),
+  }),
   onlyBuilt: ({ image, pushed }: { image: string; pushed: string }) => ({
     because: 'exists only on your computer, where it was built, and nodes pull their images from a registry',
     repair: safe(
@@ -70,8 +76,16 @@ export function pullCause(
     return causes.privateImage({ names, user, metadata });
   }
   if (images.registry.findLoaded(found) !== undefined) return causes.onlyLoaded({ spec });
-  if (!images.registry.isLocalName(found.full)) return undefined;
-  if (isOnRegistry(found)) return causes.notPushed({ found });
+  const isLocal = images.registry.isLocalName(found.full);
+  if (isLocal && isOnRegistry(found)) return causes.notPushed({ found });
+  const [namesake] = images.registry.namesakesOf(found);
+  if (namesake !== undefined) return causes.pushedElsewhere({ image, pushed: namesake });
+  if (!isLocal) return undefined;
   const pushed = `${REGISTRY_HOST}/${PUBLIC_PROJECT}/${found.full.replace(/^.*\//, '')}`;
   return causes.onlyBuilt({ image, pushed });
+}
+
+/** The first part of a name is a host if it has a dot or a port. */
+function hasRegistry(image: string): boolean {
+  return /^(?:[^/]*[.:][^/]*|localhost)\//.test(image);
 }

@@ -69,9 +69,15 @@ export const cafeAnswers: readonly CafeAnswer[] = [
   right(1, 'another file and name', [WEB, ALL, ''], ['k8s/front/page.yml', '', object('v1', 'Pod', 'front', PAGE)]),
   right(1, 'a Deployment', [WEB, ALL, pages('Deployment')]),
   wrong(1, 'an empty file', 'The manifests are still empty', [WEB, ALL, '']),
-  wrong(1, 'an image without its registry', 'cafe-web:1 of container web cannot be pulled', [
+  wrong(
+    1,
+    'an image without its registry',
+    'has no registry in its name, so the node looks for it on Docker Hub. Use the full name, registry.lab.example/public/cafe-web:1',
+    [WEB, 'registry.lab.example/public/', ''],
+  ),
+  wrong(1, 'an image without its project', 'Use the full name, registry.lab.example/public/cafe-web:1', [
     WEB,
-    'registry.lab.example/public/',
+    'public/',
     '',
   ]),
   wrong(1, 'an image without its tag', 'cafe-web:latest: not found', [WEB, 'web:1', 'web']),

@@ -71,6 +71,12 @@ export class ImageRegistry {
     return this.#images.get(this.#names.get(full) ?? '');
   }
 
+  /** The full names of the pushed images whose name ends like this one, with the same tag. */
+  namesakesOf({ full }: ImageReference): readonly string[] {
+    const ending = full.slice(full.lastIndexOf('/'));
+    return [...this.#names.keys()].filter((name) => name !== full && name.endsWith(ending));
+  }
+
   /** The image that was last loaded on a node under this name. */
   findLoaded({ full }: ImageReference): BuiltImage | undefined {
     return this.#images.get(this.#loaded.get(full) ?? '');
