@@ -55,14 +55,21 @@ export async function startEarly() {
     home.show(readAddress());
     document.getElementById('loading')?.remove();
   };
+  const press = (event: KeyboardEvent): void => {
+    if (event.key !== 'F1') return;
+    event.preventDefault();
+    run('kubelab.page.showCommands');
+  };
   addEventListener('hashchange', follow);
+  addEventListener('keydown', press);
   follow();
   // The large packs wait until now, because on a slow network they would delay Home.
   const startWorker = startFirstWorker({ keepsClusters: storage.isSaved });
   shippedFiles().preload();
-  /** From now on, the main program follows the address and runs the header's commands. */
+  /** From now on, the main program follows the address, takes F1 and runs the header's commands. */
   const handOver = (runCommand: Run): void => {
     removeEventListener('hashchange', follow);
+    removeEventListener('keydown', press);
     run = runCommand;
     if (waiting !== undefined) run(...waiting);
   };

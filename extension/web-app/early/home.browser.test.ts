@@ -18,6 +18,24 @@ async function holdPacks({ page }: PageTab): Promise<() => void> {
   return release;
 }
 
+test('F1 lists the commands on Home, also if it is pressed while the page still loads', async ({ profile, site }) => {
+  const tab = new PageTab(await (await profile({ serviceWorkers: 'block' })).newPage());
+  const { page, home } = tab;
+  const release = await holdPacks(tab);
+  await page.goto(site.url);
+  const commands = page.locator('dialog[open] input');
+  await home.getByRole('link', { name: 'Start lesson 1' }).press('F1');
+  release();
+  await commands.fill('import progress');
+  await page.getByRole('option', { name: 'Import Course Progress' }).waitFor();
+  await page.keyboard.press('Escape');
+  await commands.waitFor({ state: 'detached' });
+  await expect(page.locator('.top-busy')).toBeEmpty();
+  await home.getByRole('link', { name: 'Start lesson 1' }).press('F1');
+  await commands.waitFor();
+  expect(tab.errors).toEqual([]);
+});
+
 test('Home works within 400 KB for a new and a returning learner, and an early click opens its step', async ({
   profile,
   site,
