@@ -1,5 +1,6 @@
 # Questions that a lesson answers, in the words of those who ask. The search treats them like the field `asked` of an answer.
 what-a-cluster-is:
+  - What is Kubernetes?
   - What is a cluster?
   - Where should I start learning Kubernetes?
   - Hello world tutorial for beginners

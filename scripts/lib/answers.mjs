@@ -23,8 +23,8 @@ export function readAnswers() {
   return answerFiles().map(({ name, source }) => ({ name, ...parse(source) }));
 }
 
-export function answerPage({ name, title, text, asked, docs, lesson, example }) {
-  const answer = { docs, lesson: `lesson/${lesson}`, situation: example.situation };
+export function answerPage({ name, title, topic, text, asked, docs, lesson, example }) {
+  const answer = { docs, lesson: `lesson/${lesson}`, situation: example.situation, isProblem: topic === 'problems' };
   return { id: `answers/${name}`, title, markdown: text.trim(), asked, answer };
 }
 

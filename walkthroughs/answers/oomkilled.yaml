@@ -4,6 +4,7 @@ causes: [out-of-memory, memory-limit-too-small]
 fields: [limits.memory]
 asked:
   - OOMKilled
+  - Why was my pod killed?
   - Container terminated with exit code 137
   - "Pod is killed: out of memory, OOM"
   - What happens when a pod exceeds its memory limit?

@@ -1,6 +1,7 @@
 title: How do I roll back a bad release?
 topic: tasks
 asked:
+  - Go back to the old version
   - Roll back a Deployment to the previous version
   - Rollback
   - Revert or undo a Deployment

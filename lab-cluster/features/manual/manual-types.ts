@@ -53,6 +53,8 @@ interface AnswerFacts {
   readonly lesson: string;
   /** How its example begins. Markdown. */
   readonly situation: string;
+  /** It explains something that has gone wrong. */
+  readonly isProblem?: boolean;
 }
 
 export type HitKind = 'Answer' | 'Lesson' | 'Drill' | 'Exam task' | 'Action' | 'Manual';

@@ -142,6 +142,18 @@ test.each(["my pod won't be deleted", 'unable to delete my Deployment'])(
   },
 );
 
+test.each([
+  ['why did my pod get killed', 'oomkilled'],
+  ['kill a pod', 'stop-or-delete-pods'],
+  ['how do I run something every night', 'job-vs-cronjob'],
+  ['run a report twice a week', 'job-vs-cronjob'],
+  ['what is kubernetes', 'lesson/what-a-cluster-is'],
+  ['what is a pod', 'pod-vs-container'],
+  ['get pods', 'kubelab.getPods'],
+])('the first hit for "%s" is %s', (query, hit) => {
+  expect([firstThree(query)[0], search(query)[0]?.isRelated]).toEqual([hit, false]);
+});
+
 test("a terminal's colours do not hide a word", () => {
   expect(search('\u001b[1;31mImagePullBackOff\u001b[0m')).toEqual(search('ImagePullBackOff'));
 });

@@ -182,6 +182,15 @@ const AMBIGUOUS_WORDS = /\b(?:lessons?|course|exams?|offline|real cluster|shortc
 const COMPLAINT =
   /\b(?:can ?not|can.?t|won.?t|unable to|not able to|fails? to|failed to|(?:not|doesn.?t|isn.?t) work\w*)\b/i;
 
+/** Something has happened that the user didn't ask for. Its verb, such as "kill", is not what they want to do. */
+const INCIDENT =
+  /\bwhy (?:did|was|were)\b|\b(?:was|were|got|get|gets|getting|being|been) (?:killed|deleted|removed|stopped|terminated|restarted|evicted)\b/i;
+/** The user wants to know what something is. */
+const DEFINITION = /^\s*what(?:.s| is| are| does| do)\b/i;
+/** The pages can't name every schedule, so all of them become one word. */
+const SCHEDULE =
+  /\b(?:(?:every|each|once an?|twice an?) (?:\d+ |few )?(?:minute|hour|day|night|morning|evening|week|month|[a-z]+day)s?|nightly|hourly|daily|weekly|monthly|on a schedule)\b/gi;
+
 /** The user's own names stand in quotation marks, or have a digit or a separator. */
 export const OWN_NAME = /"[^"\s]+"|\S*(?:\d|\w[-_/:.]\w)\S*/g;
 
@@ -198,6 +207,7 @@ function withPlainNames(text: string): string {
     .replace(PARTED_NAMES, (name) => name.replace(/ (.)/g, (_, letter: string) => letter.toUpperCase()))
     .replace(/\bdifferent (?=from|than|to\b)/gi, 'vs ')
     .replace(/\blog(?:ged|ging)? ?in ?to\b/gi, 'login')
+    .replace(SCHEDULE, 'periodically')
     .replace(/\bvs code\b/gi, 'vscode')
     .replace(/\bnot ready\b/gi, 'notReady');
 }
@@ -208,8 +218,13 @@ export function namesKubernetes(query: string): boolean {
   );
 }
 
-export function isComplaint(query: string): boolean {
-  return COMPLAINT.test(query);
+/** What the wording of a query shows, apart from its subject. */
+export type QueryForm = 'complaint' | 'incident' | 'definition' | 'plain';
+
+export function formOf(query: string): QueryForm {
+  if (COMPLAINT.test(query)) return 'complaint';
+  if (INCIDENT.test(query)) return 'incident';
+  return DEFINITION.test(query) ? 'definition' : 'plain';
 }
 
 export function withoutSmallTalk(query: string): string {

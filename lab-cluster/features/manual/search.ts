@@ -3,7 +3,7 @@
 import { answerFit, questionsOf } from './answer-fit.ts';
 import type { Hit, HitKind, Manual, ManualPage } from './manual-types.ts';
 import { hitOf, namesOf, type Passage, passagesOf } from './passages.ts';
-import { flagsOf, isAboutProduct, isComplaint, namesKubernetes, termsIn } from './search-words.ts';
+import { flagsOf, formOf, isAboutProduct, namesKubernetes, type QueryForm, termsIn } from './search-words.ts';
 import { plainText } from './sections.ts';
 import { type Subject, subjectsOf } from './subjects.ts';
 import { indexOf, type Match, matchesOf, type TermIndex, totals } from './term-index.ts';
@@ -27,7 +27,7 @@ interface Query {
   readonly about: 'kubernetes' | 'product';
   /** It names nothing of Kubernetes, and nothing that the pages lack. */
   readonly mayBeAboutProduct: boolean;
-  readonly isComplaint: boolean;
+  readonly form: QueryForm;
 }
 
 interface Candidate {
@@ -60,10 +60,10 @@ const WEIGHTS = {
   either: { Answer: 0.95, Lesson: 0.9, Drill: 0.8, 'Exam task': 0.65, Action: 1, Manual: 1, reference: 0.9 },
   product: { Answer: 0.7, Lesson: 0.7, Drill: 0.6, 'Exam task': 0.5, Action: 1, Manual: 1, reference: 0.9 },
 };
-/**
- * A user who can't do something needs the reason, not a button that tries it again. So an action is at most related.
- */
-const ACTION_FOR_COMPLAINT = 0.5;
+/** A user who asks for a reason or a meaning needs words, not a button. So an action is at most related. */
+const ACTION_FOR_EXPLANATION = 0.5;
+/** "Why was my pod killed?" has the same words as "Kill a pod", but it asks about a problem. */
+const OTHER_ANSWER_FOR_INCIDENT = 0.75;
 const REFERENCE_PAGE = /^reference\/|\/curricula$/;
 /** Only the best passages are read again for their wording. */
 const MAX_CANDIDATES = 150;
@@ -127,7 +127,7 @@ function find(library: Library, text: string): readonly Hit[] {
   const wishes = library.vocabulary.wishesOf(text);
   const mayBeAboutProduct = !namesKubernetes(text) && wishes.every(({ isKnown }) => isKnown);
   const about = isAboutProduct(text) ? 'product' : 'kubernetes';
-  const query: Query = { text, wishes, mayBeAboutProduct, about, isComplaint: isComplaint(text) };
+  const query: Query = { text, wishes, mayBeAboutProduct, about, form: formOf(text) };
   const ranked = bestFirst([...byQuestions(library, query), ...byWords(library, query)]).filter(
     ({ score }) => score >= FITS.related,
   );
@@ -222,8 +222,14 @@ function isRelevant({ page, section }: Passage, share: number, { about, mayBeAbo
 
 function weightOf(passage: Passage, query: Query): number {
   const { kind, page } = passage;
-  if (kind === 'Action' && query.isComplaint) return ACTION_FOR_COMPLAINT;
+  if (kind === 'Action' && wantsExplanation(query)) return ACTION_FOR_EXPLANATION;
+  if (query.form === 'incident' && page.answer?.isProblem === false) return OTHER_ANSWER_FOR_INCIDENT;
   return WEIGHTS[audienceOf(passage, query)][kind === 'Manual' && REFERENCE_PAGE.test(page.id) ? 'reference' : kind];
+}
+
+/** An action may well answer "what does Rewind do?". */
+function wantsExplanation({ form, about, mayBeAboutProduct }: Query): boolean {
+  return form === 'definition' ? about === 'kubernetes' && !mayBeAboutProduct : form !== 'plain';
 }
 
 /**
