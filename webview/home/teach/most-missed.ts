@@ -20,7 +20,7 @@ const MAX_CAUSES = 4;
 const MAX_BARS = 40;
 /** A longer value would hide the hint. */
 const MAX_VALUE = 24;
-/** Such as “not shown”, which is not a value that a learner wrote. */
+/** Such as “not in your terminal yet”, which is not a value that a learner wrote. */
 const ABSENCE = /^(?:no|not|none)(?: |$)/;
 
 export function mostMissed(

@@ -308,7 +308,7 @@ describe('checks of what the learner did', () => {
     const world = { interactions } as unknown as World;
     expect(testCheck(checkOf('printed: three'), world).miss).toEqual({
       wanted: 'the output that the task asks for',
-      actual: 'not shown',
+      actual: 'not in your terminal yet',
     });
   });
 

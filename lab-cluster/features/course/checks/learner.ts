@@ -69,7 +69,7 @@ export const printed = defineCheck({
     const wanted = words.wanted ?? 'the output that the task asks for';
     if (!found.isShown)
       return verdictOf(false, `The terminal has not shown ${words.wanted ?? 'it'} yet.`, wanted, {
-        actual: 'not shown',
+        actual: 'not in your terminal yet',
       });
     if (isEarned === undefined || (found.isEarned ??= isEarned(pattern)))
       return { holds: true, text: 'The terminal has shown it.' };
