@@ -155,7 +155,11 @@ test('without a problem, the caption says what the newest request led to, or how
       pods: rolling,
       ...loops(the.loop('web', 2, 2), the.loop('api', 1, 2)),
     }),
-    'its only pod starts': the.stateWith(loops(the.loop('web', 0, 1))),
+    'its only pod does not exist yet': the.stateWith({ pods: [], ...loops(the.loop('web', 0, 1)) }),
+    'its only pod starts': the.stateWith({
+      pods: [the.webPod('a', 'node-1')],
+      ...loops(the.loop('web', 0, 1)),
+    }),
     'three pods start': the.stateWith(loops(the.loop('web', 2, 3))),
     'a workload is ready': after(web),
     'its pods start, and the request has later effects': after(

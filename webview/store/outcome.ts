@@ -38,7 +38,8 @@ export function outcomeCaption(view: ViewData): Caption {
     return { ...plainCaption, icon: 'clock', text };
   }
   if (waiting !== undefined) {
-    return { ...plainCaption, icon: 'clock', text: progressText(waiting.name, waiting.actual, waiting.desired) };
+    const hasPods = [...picture.pods.values()].some(({ workload }) => workload === waiting.key);
+    return { ...plainCaption, icon: 'clock', text: progressText(waiting, { hasPods }) };
   }
   // The next object of a file may still repair it, so it is no problem yet. But nothing may say "ready" meanwhile.
   const unsettled = lesson?.hidesCauses === true ? undefined : picture.problems?.[0];
@@ -138,9 +139,10 @@ function named(first: string, count: number, one: string, several: string): stri
   return `**${first}** ${count === 1 ? one : `and ${count - 1} more ${several}`}`;
 }
 
-function progressText(name: string, actual: number, desired: number): string {
+function progressText({ name, actual, desired }: LoopRow, { hasPods }: { readonly hasPods: boolean }): string {
   if (actual > desired) return `**${name}** is scaling down from ${plural(actual, 'pod')} to ${desired}.`;
   if (actual === desired) return `**${name}** is updating its pods.`;
+  if (actual === 0 && !hasPods) return `**${name}** wants ${plural(desired, 'pod')}, and has none yet.`;
   if (desired === 1) return `**${name}** is starting: its pod is not ready yet.`;
   return `**${name}** is starting: ${actual} of ${plural(desired, 'pod')} ${actual === 1 ? 'is' : 'are'} ready.`;
 }
