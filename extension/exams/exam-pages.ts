@@ -113,13 +113,15 @@ export function pageOf(
 
 /** Names what the candidate may have forgotten. */
 export function endQuestion(sitting: Sitting, dateMs: number): Question {
-  const numbers = (has: (task: SatTask) => boolean): string =>
-    sitting.tasks.flatMap((task, index) => (has(task) ? [index + 1] : [])).join(', ');
+  const numbers = (has: (task: SatTask) => boolean): string => {
+    const found = sitting.tasks.flatMap((task, index) => (has(task) ? [index + 1] : []));
+    return found.length === 0 ? '' : `${found.length === 1 ? 'task' : 'tasks'} ${found.join(', ')}`;
+  };
   const [flagged, unseen] = [numbers(({ isFlagged }) => isFlagged), numbers(({ isSeen }) => !isSeen)];
   const sentences = [
     `You have ${counted(Math.floor((leftMsOf(sitting, dateMs) ?? 0) / 60_000), 'minute')} left.`,
-    flagged && `Flagged: ${flagged}.`,
-    unseen && `Not opened: ${unseen}.`,
+    flagged && `You have flagged ${flagged}.`,
+    unseen && `You haven’t opened ${unseen}.`,
     'You cannot return to the tasks afterwards.',
   ];
   return {
