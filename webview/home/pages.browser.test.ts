@@ -131,10 +131,37 @@ test('a step on the map chooses its path, and a missed one opens its review', as
   await opened(sent).toEqual({ type: 'open', route: '#/review/exam-1/1' });
 });
 
+test('the review of an exam tells a partly solved task from one without points', async ({ page }) => {
+  const resultWith = (met: number) => ({
+    step: 'task/any',
+    points: met,
+    maxPoints: 2,
+    hints: 0,
+    usedSolution: false,
+    goals: [0, 1].map((goal) => ({ title: 'A goal', points: 1, isMet: goal < met })),
+  });
+  const attempts = candidate.attempts.map((attempt) => ({ ...attempt, results: [2, 1, 0].map(resultWith) }));
+  await openHome(page, { course, memory: { ...candidate, attempts }, route: '#/review/exam-1/1' });
+  for (const [name, mark] of [
+    ['Task 1, passed', '.ok'],
+    ['Task 2, 1 of 2 points', '.partly'],
+    ['Task 3, missed', '.bad'],
+  ] as const)
+    await expect(page.getByRole('link', { name }).locator(mark)).toBeVisible();
+});
+
+test('the box of the next milestone does not call it a lesson', async ({ page }) => {
+  const records = { 'lessons/cafe-pod': { isFinished: false, task: 1, doneTasks: [0] } };
+  await openHome(page, { course, memory: { records, attempts: [], path: 'project' } });
+  await expect(page.locator('.task-titles small')).toHaveText('In this milestone');
+});
+
 test('the search works with the keyboard, and survives a new state', async ({ page }) => {
   const { sent, post } = await openHome(page, { course, memory: newLearner });
   await page.getByRole('link', { name: 'Ask a question' }).press('Enter');
+  await post({ found: { query: '', hits: [], topics: [] } });
   await page.keyboard.type('metallb');
+  await expect(page.locator('.ask-page [role=status]')).toHaveText('Searching…');
   await expect.poll(() => sent).toContainEqual({ type: 'search', query: 'metallb' });
   const hit = {
     kind: 'Lesson',

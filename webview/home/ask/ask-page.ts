@@ -41,7 +41,7 @@ export function askPage(context: HomeContext, route: Route): TemplateResult {
   }
   return html`<div class="ask-page">
     <h1>Ask a question</h1>${field(context)}
-    <p role="status" class="muted smaller">${found === undefined ? 'Loading…' : statusOf(found)}</p>
+    <p role="status" class="muted smaller">${statusOf(found)}</p>
     ${found?.hits.length ? html`<div class="box" role="list">${found.hits.map((hit) => hitRow(context, hit))}</div>` : nothing}
     <div class="topics">${found?.topics?.map(
       ({ title, entries }) => html`<section><h2>${title}</h2>
@@ -73,13 +73,25 @@ function field(context: HomeContext): TemplateResult {
     event.preventDefault();
     document.querySelector<HTMLElement>('.hit .to-hit')?.focus();
   };
+  const onInput = (event: InputEvent): void => {
+    ask(context, (event.target as HTMLInputElement).value);
+    context.redraw();
+  };
   return html`<div role="search" class="field row">${icon('search')}
     <input type="search" aria-label="Your question" placeholder="Try “port vs targetPort”, or paste an error" maxlength="2000" spellcheck="false"
-      .value=${live(query)} @input=${(event: InputEvent) => ask(context, (event.target as HTMLInputElement).value)} @keydown=${onKey}>
+      .value=${live(query)} @input=${onInput} @keydown=${onKey}>
   </div>`;
 }
 
-function statusOf({ hits, topics, problem }: Found): string {
+/** The first question waits for the index. Later ones are answered at once, and the last hits stay until then. */
+function isLoading(found: Found | undefined): boolean {
+  return query.trim() !== '' && (found === undefined || found.topics !== undefined);
+}
+
+function statusOf(found: Found | undefined): string {
+  if (isLoading(found)) return 'Searching…';
+  if (found === undefined) return 'Loading…';
+  const { hits, topics, problem } = found;
   if (topics !== undefined)
     return 'Ask in your own words, or pick a question below. Whatever you type stays on this computer.';
   return problem ?? caveatOf(hits) ?? counted(hits.length, 'result');

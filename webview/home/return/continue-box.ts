@@ -70,7 +70,7 @@ function beside({ state }: HomeContext, { step, isBegun, task, tasks }: StepStat
       (title, index) =>
         html`<li class="row"><span class="stage-mark ${index === task ? 'is-current' : ''}">${index + 1}</span><span class="ellipsis">${title}</span></li>`,
     );
-  return html`<div class="dots task-titles no-phone"><small>In this lesson</small><ol>${titles.slice(first, first + 8)}</ol></div>`;
+  return html`<div class="dots task-titles no-phone"><small>In this ${kindTitle(step).toLowerCase()}</small><ol>${titles.slice(first, first + 8)}</ol></div>`;
 }
 
 addStyles(styles);

@@ -11,7 +11,7 @@ export function taskGrid(context: HomeContext, attempt: Attempt, current: number
       result,
       index,
     ) => html`<a href=${taskHref(context, attempt, index)} aria-current=${index === current ? 'true' : nothing}
-      aria-label="Task ${index + 1}, ${isSolved(result) ? 'passed' : isMissed(result) ? 'missed' : 'not counted'}">${index + 1}${resultMark(result)}</a>`,
+      aria-label="Task ${index + 1}, ${resultText(result)}">${index + 1}${resultMark(result)}</a>`,
   );
   return html`<div class="task-grid" role="navigation" aria-label="Tasks">${cells}</div>`;
 }
@@ -21,7 +21,15 @@ export function taskHref({ href }: HomeContext, { id }: Attempt, index: number):
 }
 
 export function resultMark(result: StepResult): TemplateResult {
-  return isSolved(result) ? icon('check', 'ok') : isMissed(result) ? icon('cross', 'bad') : icon('minus');
+  if (isSolved(result)) return icon('check', 'ok');
+  if (!isMissed(result)) return icon('minus');
+  return result.points > 0 ? icon('half', 'partly') : icon('cross', 'bad');
+}
+
+function resultText(result: StepResult): string {
+  if (isSolved(result)) return 'passed';
+  if (!isMissed(result)) return 'not counted';
+  return result.points > 0 ? `${result.points} of ${result.maxPoints} points` : 'missed';
 }
 
 export function isMissed({ goals }: StepResult): boolean {
