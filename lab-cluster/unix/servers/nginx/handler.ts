@@ -122,19 +122,39 @@ export class RequestHandler {
     };
   }
 
+  /** The answer of `try_files … =404`. It names the start page of a folder that has none. */
+  #notFound(): HttpResponse {
+    const lacksPage = this.#path.endsWith('/') && this.#foundIndex() === undefined;
+    return lacksPage ? this.#withoutFile(this.#expectedIndex(), 'missing') : { status: 404 };
+  }
+
+  get #indexNames(): readonly Bytes[] {
+    return this.#scope.inherited('index').at(-1)?.values ?? ['index.html'];
+  }
+
+  /** The path of the first start page that exists. */
+  #foundIndex(): Bytes | undefined {
+    const paths = this.#indexNames.map((name) => (name.startsWith('/') ? name : this.#path + name));
+    return paths.find((path) => {
+      const facts = this.#worker.files.facts(this.#fileOf(path));
+      return facts.ok && facts.value.type !== 'folder';
+    });
+  }
+
+  #expectedIndex(): Bytes {
+    const names = this.#indexNames;
+    return this.#fileOf(this.#path) + (names.find((name) => name.endsWith('.html')) ?? names[0] ?? '');
+  }
+
   #index(): HttpResponse | 'again' {
-    const { files } = this.#worker;
-    const names = this.#scope.inherited('index').at(-1)?.values ?? ['index.html'];
-    for (const name of names) {
-      const path = name.startsWith('/') ? name : this.#path + name;
-      const facts = files.facts(this.#fileOf(path));
-      if (!facts.ok || facts.value.type === 'folder') continue;
-      this.#path = path;
+    const found = this.#foundIndex();
+    if (found !== undefined) {
+      this.#path = found;
       return 'again';
     }
     const folder = this.#fileOf(this.#path);
-    const facts = files.facts(folder);
-    const index = folder + (names.find((name) => name.endsWith('.html')) ?? names[0] ?? '');
+    const facts = this.#worker.files.facts(folder);
+    const index = this.#expectedIndex();
     if (!facts.ok) return this.#withoutFile(index, 'missing');
     if (this.#scope.value('autoindex') !== 'on') return this.#withoutFile(index, 'no index');
     return {
@@ -156,6 +176,7 @@ export class RequestHandler {
       this.#path = path;
       return path.endsWith('/') ? this.#index() : this.#file(this.#fileOf(path));
     }
+    if (last === '=404') return this.#notFound();
     if (last.startsWith('=')) return { status: Number(last.slice(1)) };
     if (last.startsWith('@')) {
       this.#named = last;
