@@ -266,6 +266,35 @@ describe('with a confirmed Secret', () => {
     expect(tested.assumptions).toContain(`${caveat}.`);
   });
 
+  describe('an entry without keys', () => {
+    const anyKey = { '.kubelab/config.yaml': 'needs: { Secret/login: true }' };
+    const reading = (...keys: readonly string[]): string => {
+      const variables = keys.map((key, at) => password(`KEY_${at}`, key));
+      return flowWorkload('agent', { image: OWN_IMAGE, container: `env: [${variables.join(', ')}]` });
+    };
+
+    test('leaves two keys open if one looks like a typo of the other', async () => {
+      const { questions } = await expectTitle('Open questions', [reading('user', 'password', 'pasword')], anyKey);
+      expect(questions).toMatchObject([{ name: 'missing-key', need: 'Secret/default/login:user,password,pasword' }]);
+      const answered = withConfirmedNeeds(anyKey['.kubelab/config.yaml'], [questions[0]?.need ?? '']);
+      const config = { '.kubelab/config.yaml': answered.ok ? answered.text : '' };
+      await expectTitle('The wiring holds', [reading('user', 'password', 'pasword')], config);
+    });
+
+    test('covers keys that only belong to one family', async () => {
+      const keys = ['user', 'username', 'password', 'root-password', 'key1', 'key2', 'tls.crt', 'tls.key'];
+      await expectTitle('The wiring holds', [reading(...keys)], anyKey);
+    });
+
+    test.each([
+      ['Secret', 'stringData: { password: example }'],
+      ['bitnami.com/v1alpha1 SealedSecret', 'spec: { encryptedData: { password: AgBy } }'],
+    ])("doesn't cover a key that the %s in the files lacks", async (kind, fields) => {
+      const { tried, tested } = await reportsOf([flowManifest(kind, 'login', fields), reading('token')], anyKey);
+      expect([tried.outcome, tested.outcome]).toEqual(['failed', 'failed']);
+    });
+  });
+
   test('a typo of its name gets a suggestion', async () => {
     const mistyped = agent('password').map((text) => text.replace('name: login', 'name: logn'));
     const { questions } = await expectTitle('Open questions', mistyped, config);

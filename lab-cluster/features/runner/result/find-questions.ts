@@ -12,7 +12,7 @@ import { objectNameOf, titleOf } from '../../../manifests/application/object-nam
 import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { isAccepted } from '../../../manifests/project/accepted.ts';
-import { confirmationOf, unconfirmedKeys } from '../../../manifests/project/needs/confirmation.ts';
+import { confirmationOf, lookalikeKeys, unconfirmedKeys } from '../../../manifests/project/needs/confirmation.ts';
 import { doubtText, needText, needTitle } from '../../../manifests/project/needs/need-text.ts';
 import type { Need, Use } from '../../../manifests/project/needs/need-types.ts';
 import { CONFIG_FILE } from '../../../manifests/project/project-root.ts';
@@ -78,10 +78,11 @@ function standInQuestion(need: Need, files: QuestionedFiles): FileQuestion | und
 
 /** A stand-in has every key that the files use, so it would hide one that is new or mistyped. */
 function keyQuestion(need: Need, files: QuestionedFiles): FileQuestion | undefined {
-  const known = need.confirmed?.keys;
+  const { confirmed } = need;
   const keys = unconfirmedKeys(need);
-  if (known === undefined || keys.length === 0 || need.madeFrom !== undefined) return undefined;
-  const meant = keys.flatMap((key) => nearestName(key, known) ?? []);
+  if (confirmed === undefined || keys.length === 0 || need.madeFrom !== undefined) return undefined;
+  if (confirmed.coversOtherKeys) return lookalikeQuestion(need, files);
+  const meant = keys.flatMap((key) => nearestName(key, confirmed.keys) ?? []);
   const [noun, pronoun] = keys.length === 1 ? ['key', 'it'] : ['keys', 'them'];
   const confirm = `confirm that your ${need.kind} has ${pronoun}`;
   const words = {
@@ -91,6 +92,20 @@ function keyQuestion(need: Need, files: QuestionedFiles): FileQuestion | undefin
     advice: safe(
       meant.length === 0 ? `Correct the ${noun}, or ${confirm}` : `Did you mean ${listed(meant)}? If not, ${confirm}`,
     ).text,
+  };
+  const uses = usesOfKeys(need, keys);
+  return questionAbout(need, uses.length > 0 ? uses : need.neededBy, words, files);
+}
+
+/** The entry `true` covers any key, but the user can hardly have meant two spellings of the same one. */
+function lookalikeQuestion(need: Need, files: QuestionedFiles): FileQuestion | undefined {
+  const keys = lookalikeKeys(need);
+  if (keys.length === 0) return undefined;
+  const words = {
+    name: 'missing-key',
+    parts: keys,
+    because: `the keys ${listed(keys)} of ${needTitle(need)} are so similar that one may be a typo`,
+    advice: safe(`Correct the spelling, or confirm that your ${need.kind} has each of them`).text,
   };
   const uses = usesOfKeys(need, keys);
   return questionAbout(need, uses.length > 0 ? uses : need.neededBy, words, files);

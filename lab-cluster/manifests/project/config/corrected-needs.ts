@@ -56,7 +56,7 @@ function withMeantName(need: Need, present: readonly ObjectName[]): Need {
 
 function confirmed(need: Need, entry: Exclude<NeedSetting, false>): Need {
   const settled = { ...need, doubt: undefined };
-  if (entry === true) return { ...settled, confirmed: { keys: undefined } };
+  if (entry === true) return { ...settled, confirmed: { keys: need.confirmed?.keys ?? [], coversOtherKeys: true } };
   if (Array.isArray(entry)) return { ...settled, confirmed: withKeys(need, entry) };
   const data = Object.entries(entry).filter((pair): pair is [string, string] => pair[1] !== null);
   const supplied = data.length === 0 ? settled : withData(settled, Object.fromEntries(data));
@@ -67,8 +67,10 @@ function confirmed(need: Need, entry: Exclude<NeedSetting, false>): Need {
  * Two entries can mean the same object, one with its namespace and one without. Together they cover the keys of both.
  */
 function withKeys({ confirmed: earlier }: Need, keys: readonly string[]): NonNullable<Need['confirmed']> {
-  if (earlier === undefined) return { keys };
-  return { keys: earlier.keys && [...new Set([...earlier.keys, ...keys])] };
+  return {
+    keys: [...new Set([...(earlier?.keys ?? []), ...keys])],
+    coversOtherKeys: earlier?.coversOtherKeys === true,
+  };
 }
 
 function withData(need: Need, data: Readonly<Record<string, string>>): Need {

@@ -1,4 +1,5 @@
 // Says what the user has yet to confirm about a need.
+import { likenessOf } from '../../application/near-miss.ts';
 import type { Need } from './need-types.ts';
 
 /**
@@ -13,5 +14,17 @@ export function confirmationOf(need: Need, namespace: string): string {
 
 /** The keys that the files use, and that the config doesn't name. */
 export function unconfirmedKeys({ keys = [], confirmed }: Need): readonly string[] {
-  return keys.filter((key) => confirmed?.keys?.includes(key) !== true);
+  return keys.filter((key) => confirmed?.keys.includes(key) !== true);
+}
+
+/**
+ * The unconfirmed keys that look like a typo of another key of the same object, together with those other keys. Nothing
+ * says which spelling is the right one.
+ */
+export function lookalikeKeys(need: Need): readonly string[] {
+  const all = [...(need.keys ?? []), ...(need.confirmed?.keys ?? [])];
+  const pairs = unconfirmedKeys(need).flatMap((key) =>
+    all.flatMap((other) => (likenessOf(key, other) === 'typo' ? [key, other] : [])),
+  );
+  return [...new Set(pairs)];
 }

@@ -1,6 +1,7 @@
 // Puts a need and its stand-in into words.
 import { listed } from '../../../base/text/phrases.ts';
 import { shownName } from '../values/stand-in-values.ts';
+import { unconfirmedKeys } from './confirmation.ts';
 import type { Need } from './need-types.ts';
 
 type Named = Pick<Need, 'kind' | 'name' | 'keys' | 'madeFrom'>;
@@ -32,11 +33,13 @@ export function assumptionText(need: Need): string {
   return `kubelab assumes that the cluster has ${needTitle(need)}, and simulates one${behaviour === undefined ? '' : ` ${behaviour}`}`;
 }
 
-/** A sentence without an end, if the config confirms an object with keys, but names none of them. */
+/** A sentence without an end, if the config confirms an object with keys, but doesn't name them all. */
 export function uncheckedKeysText(need: Need): string | undefined {
-  const { confirmed, keys = [] } = need;
-  if (confirmed === undefined || confirmed.keys !== undefined || keys.length === 0) return undefined;
-  return `The config names no keys of ${needTitle(need)}, so kubelab assumes that it has ${listed(keys)}`;
+  const { confirmed } = need;
+  const keys = unconfirmedKeys(need);
+  if (confirmed?.coversOtherKeys !== true || keys.length === 0) return undefined;
+  const named = confirmed.keys.length === 0 ? 'no keys' : 'only some keys';
+  return `The config names ${named} of ${needTitle(need)}, so kubelab assumes that it has ${listed(keys)}`;
 }
 
 /** Why the name is probably wrong, as a clause. */
