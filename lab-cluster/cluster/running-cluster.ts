@@ -1,5 +1,6 @@
 // Implements `Cluster`: runs the simulation, logs and applies the inputs, and answers observers without changing the
 // history.
+import type { Pod } from '../api/core/pod/types.ts';
 import { installedRelease } from '../api/shared/releases/process-release.ts';
 import { createAuthority } from '../base/x509/authority.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
@@ -53,6 +54,7 @@ import type { SessionHandlers } from './inputs/session-handlers.ts';
 import { Sessions } from './inputs/sessions.ts';
 import { describeVisit, objectOfVisit, withService } from './inputs/visits.ts';
 import { withAllowedPorts } from './saved/saved-ports.ts';
+import { saveRecords } from './saved/saved-records.ts';
 import { withRegistry } from './saved/saved-registry.ts';
 import { withTraffic } from './saved/saved-traffic.ts';
 import { outsideSenders } from './traffic/outside-sender.ts';
@@ -381,8 +383,10 @@ export class RunningCluster implements Cluster {
 
   save(since?: number, extent: Extent = 'newest'): SavedState | undefined {
     const state = saveState(this.#kernel, this.#machines, this.#starts, since, extent);
-    const whole = state && withRegistry(withTraffic(state, this.#machines), this.parts.images.registry);
-    return whole && withAllowedPorts(withKeys(whole, this.#keys), this.computerCalls.allowedPorts);
+    if (state === undefined) return undefined;
+    const files = { ...state.files, ...saveRecords(this.#kernel, this.#store.listAt<Pod>('pods')) };
+    const whole = withRegistry(withTraffic({ ...state, files }, this.#machines), this.parts.images.registry);
+    return withAllowedPorts(withKeys(whole, this.#keys), this.computerCalls.allowedPorts);
   }
 
   changesSince(revision: number): readonly StoredChange[] {

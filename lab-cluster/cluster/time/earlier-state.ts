@@ -1,6 +1,8 @@
 // Builds the state for a restore: etcd's keys of an earlier revision, with the disks and the clock of the present.
+import type { Pod } from '../../api/core/pod/types.ts';
 import type { KeyValue } from '../../components/etcd/api.ts';
 import type { Cluster } from '../cluster-types.ts';
+import { saveRecords } from '../saved/saved-records.ts';
 import type { SavedState } from '../saved/saved-state.ts';
 
 /** The API server gives its Events leases of this length. */
@@ -22,5 +24,6 @@ export function stateAtRevision(cluster: Cluster, revision: number): SavedState 
     leases: { ...leases, leases: [...leases.leases, ...ended.map((id) => ({ id, ttlSeconds: EVENT_LEASE_SECONDS }))] },
     keys: versions.map(({ commit: _, ...key }: KeyValue) => key),
   };
-  return { ...present, etcd };
+  const pods = (cluster.parts.store.listAtRevision('pods', revision) ?? []) as readonly Pod[];
+  return { ...present, etcd, files: { ...present.files, ...saveRecords(cluster.parts.kernel, pods) } };
 }

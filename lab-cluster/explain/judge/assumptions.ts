@@ -20,7 +20,7 @@ import { madeUpAnswers } from './records/made-up-answers.ts';
 import { containerOf } from './mistakes.ts';
 import { containerNamed, ownedBy, podsBehind } from './owned-pods.ts';
 import { type Finding, isHarmless, type Remark, type WhySource } from './question.ts';
-import { type Assumed, uncheckedSettings } from './records/containers.ts';
+import { type Assumed, lostRecords, uncheckedSettings } from './records/containers.ts';
 import { deletedPodsOf, hasLostItsJobs } from './records/latest-runs.ts';
 import { imageAssumptionsOf, startAssumptionsOf } from './records/start-assumptions.ts';
 import type { WhyAssumption } from './why-types.ts';
@@ -38,7 +38,11 @@ export function assumptionsOf(stored: KubeObject, source: WhySource): readonly A
   const pods = parents.flatMap((parent) => samplePods(parent, source));
   const all = [
     ...startAssumptionsOf(stored, source),
-    ...pods.flatMap((pod) => [...ofContainers(pod, source), ...uncheckedSettings(pod, source)]),
+    ...pods.flatMap((pod) => [
+      ...ofContainers(pod, source),
+      ...uncheckedSettings(pod, source),
+      ...lostRecords(pod, source),
+    ]),
     ...madeUpAnswers(object, source),
     ...ofSettings(object, source),
     ...ofSkew(object, source),

@@ -264,8 +264,11 @@ export interface ContainerEvidence {
   /** A command runs in it. Otherwise its program is only described. */
   readonly isProcess: boolean;
   readonly gaps: readonly StartGap[];
-  /** It ended before a reload, so what its processes did is no longer known. */
-  readonly isFromBeforeReload: boolean;
+  /**
+   * `restored`: it ended before a reload, which keeps its records but not its calls.
+   * `lost`: nothing says any more what its processes did.
+   */
+  readonly records: 'present' | 'restored' | 'lost';
 }
 
 export interface OpenPorts {

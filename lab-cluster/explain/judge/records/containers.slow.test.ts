@@ -1,6 +1,8 @@
 // Tests that the judge's assumptions follow what the runtime has recorded, also after a reload.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
+import { PROCESS_RECORDS } from '../../../cluster/saved/saved-records.ts';
+import type { SavedState } from '../../../cluster/saved/saved-state.ts';
 import { apply, workload } from '../../../testing/fixtures/flow-scenarios.ts';
 import { finishReload, resumed } from '../../../testing/fixtures/reload.ts';
 import { nginx, service, startScenario } from '../../../testing/fixtures/request-scenarios.ts';
@@ -21,6 +23,7 @@ spec:
       initContainers: [{name: setup, image: "ghcr.io/acme/setup:1", volumeMounts: [{name: v, mountPath: /v}]}]
       containers:
         - {name: main, image: busybox, command: ["true"], env: [{name: A, valueFrom: {fileKeyRef: {volumeName: v, path: env, key: K}}}]}`;
+const CHECKS_NGINX = `echo 'server { client_max_body_size 1m; }' > /etc/nginx/conf.d/a.conf; nginx & sleep 2`;
 const clusters = new Map<string, Cluster>();
 
 function job(name: string, container: string): string {
@@ -54,13 +57,32 @@ beforeAll(() => {
     caller('calls-nginx', 'web'),
     job('unknown', 'image: "ghcr.io/acme/task:1"'),
     READS_VARIABLE,
+    job('checks-nginx', `image: nginx, command: [sh, -c, ${JSON.stringify(CHECKS_NGINX)}]`),
+    job('starts-script', 'image: eclipse-temurin, command: [sh, -c, "java -jar migrate.jar"]'),
     job('foreign', 'image: eclipse-temurin, command: [/app/migrate]'),
   );
   const { cluster } = startScenario({ options: OPTIONS, setup: `${servers}\nsleep 90\n${jobs}\nsleep 60` });
   clusters.set('before', cluster);
-  const reloaded = finishReload(resumed(cluster, OPTIONS));
-  reloaded.runUntil(reloaded.nowUs + 20_000_000);
-  clusters.set('after', reloaded);
+  clusters.set('after', reloaded(reloaded(cluster)));
+});
+
+function reloaded(cluster: Cluster, state?: SavedState): Cluster {
+  const next = finishReload(resumed(cluster, OPTIONS, state));
+  next.runUntil(next.nowUs + 20_000_000);
+  return next;
+}
+
+test.each([
+  ['has no records', {}],
+  ['has damaged records', { [PROCESS_RECORDS]: '{"a' }],
+])('a Job is only assumed to have worked if the saved state %s', (_, records) => {
+  const cluster = clusters.get('before') as Cluster;
+  const state = cluster.save() as SavedState;
+  const { [PROCESS_RECORDS]: _saved, ...files } = state.files;
+  const opened = reloaded(cluster, { ...state, files: { ...files, ...records } });
+  expect(opened.why('jobs/default/checks-nginx')?.assumed).toEqual([
+    expect.stringContaining('no longer knows whether it ran all of its code'),
+  ]);
 });
 
 describe.each(['before', 'after'])('%s a reload', (moment) => {
@@ -89,6 +111,8 @@ describe.each(['before', 'after'])('%s a reload', (moment) => {
     ['deployments', 'broken-tag', 'knows only other tags of luksa/kubia:v3'],
     ['jobs', 'unknown', 'starts and exits successfully'],
     ['jobs', 'foreign', 'does not know the program that container main starts in eclipse-temurin'],
+    ['jobs', 'checks-nginx', 'ignores the directive client_max_body_size'],
+    ['jobs', 'starts-script', 'does not know the program that container main starts in eclipse-temurin'],
     ['jobs', 'calls-placeholder', 'the program behind Service api, and has made up its answers'],
   ])('%s/%s assumes: %s', (plural, name, text) => {
     expect(assumed(plural, name)).toEqual([expect.stringContaining(text)]);
@@ -96,6 +120,7 @@ describe.each(['before', 'after'])('%s a reload', (moment) => {
 
   test('a Job with a made-up variable rests on the image that should have written it', () => {
     expect(assumed('jobs', 'reads-variable')).toContainEqual(expect.stringContaining('ghcr.io/acme/setup:1'));
+    expect(assumed('jobs', 'reads-variable')).toContainEqual(expect.stringContaining('made up a value for A'));
   });
 
   test.each([

@@ -30,6 +30,18 @@ export function uncheckedSettings(pod: Pod, source: WhySource): readonly Assumed
   });
 }
 
+/** A success proves little if we no longer know how much of it was real. An unknown image says so already. */
+export function lostRecords(pod: Pod, source: WhySource): readonly Assumed[] {
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
+  const succeeded = [...initContainerStatuses, ...containerStatuses].filter(
+    ({ state }) => state?.terminated?.exitCode === 0,
+  );
+  return (source.evidence?.(pod) ?? [])
+    .filter(({ records, gaps }) => records === 'lost' && !gaps.some(({ type }) => type === 'image'))
+    .filter(({ name }) => succeeded.some((status) => status.name === name))
+    .map(({ name }) => ({ name: 'limit', ...runAssumptions.lostRecords({ container: name }) }));
+}
+
 /** The newest run of a container. */
 export interface ContainerRun {
   readonly pod: Pod;

@@ -18,7 +18,7 @@ export function madeUpAnswers(object: KubeObject, source: WhySource): readonly A
   // counts.
   const isForgotten =
     hasLostItsJobs(object, source) ||
-    pods.some((pod) => source.evidence?.(pod).some(({ isFromBeforeReload }) => isFromBeforeReload));
+    pods.some((pod) => source.evidence?.(pod).some(({ records }) => records !== 'present'));
   const wasCalled = (link: Link): boolean => link.isSeen === true || (isForgotten && link.isDoubtful !== true);
   const reached = new Set(calledServices(object, source, wasCalled));
   const assumed: Assumed[] = [];

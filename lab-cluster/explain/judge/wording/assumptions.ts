@@ -27,6 +27,10 @@ export const runAssumptions = defineAssumptions({
     summary: 'The finished pods of a CronJob have been deleted',
     next: `Run it again: kubectl create job ${cronJob.name}-test --from=cronjob/${cronJob.name}${inNamespace(cronJob)}`,
   }),
+  lostRecords: ({ container }: { container: string }) => ({
+    text: `container ${container} has ended, and kubelab no longer knows whether it ran all of its code`,
+    next: 'Run it again in a new pod',
+  }),
   versionSkew: ({ kubelet, server }: { kubelet: string; server: string }) => ({
     text: `a kubelet of ${kubelet} works with an API server of ${server}, although the version skew policy forbids that`,
     next: 'Upgrade the control plane first',
