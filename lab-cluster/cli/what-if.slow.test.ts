@@ -50,14 +50,27 @@ test('a served cluster tries a file and a repair on copies, and exits with 0, 1 
 test('the simulated shell tries a file, names wrong input, and leaves the cluster alone', async () => {
   const cluster = bootedCluster({ workers: 1 });
   const runner = new ScriptRunner(cluster, {
-    files: { 'web.yaml': web('nginx:1.27'), 'bad.yaml': 'a: [' },
+    files: {
+      'web.yaml': web('nginx:1.27'),
+      'bad.yaml': 'a: [',
+      'overlay/web.yaml': web('nginx:1.27'),
+      'overlay/kustomization.yaml': '{ namePrefix: new-, resources: [web.yaml] }',
+      'incomplete/kustomization.yaml': 'resources: [gone.yaml]',
+      'chart/Chart.yaml': 'name: web',
+    },
     canWait: true,
   });
   expect(await runner.runWaiting('kubelab what-if web.yaml')).toMatchObject({
     exitCode: 0,
     stdout: expect.stringContaining('Deployment web is new'),
   });
+  expect(await runner.runWaiting('kubelab what-if overlay')).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringContaining('Deployment new-web is new'),
+  });
   const errors = {
+    incomplete: 'gone.yaml',
+    chart: '"chart" is a chart',
     '': 'name the edited files',
     'none.yaml': '"none.yaml" does not exist',
     'bad.yaml': 'bad.yaml: error converting YAML',

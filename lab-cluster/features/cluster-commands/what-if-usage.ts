@@ -6,7 +6,7 @@ Shows what an edit would do before you apply it. One copy of the cluster of "kub
 and both get the same requests. The edited copy then runs for 30 virtual minutes, or until it fails. The command prints what gets
 better, what gets worse, and why something still fails. Your cluster does not change. Ctrl+C cancels the run.
 
-  FILE               a manifest, or a folder of manifests. The copy gets them as with kubectl apply
+  FILE               a manifest, a folder of manifests, or an overlay. The copy gets them as with kubectl apply
   --repair KIND/NAME tries the edit that kubelab proposes for this broken object, for example deployment/web
   --format FORMAT    text (default) or json
   --namespace NAME   the namespace of objects that name none, also -n (default: that of the context)

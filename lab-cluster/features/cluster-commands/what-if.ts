@@ -1,5 +1,7 @@
 // `kubelab what-if`: its arguments, its question and what it prints. The real command and the simulated shell each run
 // the copies their own way.
+import { loadKustomize } from '../../clients/kubectl/kustomize/load-kustomize.ts';
+import type { SourceFiles } from '../../clients/rendering/rendering.ts';
 import type { EditedFile, EditQuestion } from '../../pictures/inside/what-if/change-types.ts';
 import type { EditedField, RunComparison, WhatIfState } from '../../pictures/inside/what-if/what-if-types.ts';
 import { sentenceText } from '../../pictures/sequence/texts.ts';
@@ -28,14 +30,9 @@ export interface WhatIfReport {
   readonly exitCode: number;
 }
 
-interface Disk {
-  /** Both are undefined if there is no such file or folder. */
-  text(path: string): string | undefined;
-  names(folder: string): readonly string[] | undefined;
-}
-
 const FLAGS = new Set(['--repair', '--format', '--namespace', '-n', '--kubeconfig', '--context']);
 const MAX_FIELDS = 12;
+const KUSTOMIZATION = /^(?:kustomization\.ya?ml|Kustomization)$/;
 
 /** Returns a sentence if the arguments have an error. */
 export function parseWhatIf(args: readonly string[]): WhatIfArguments | string {
@@ -63,7 +60,7 @@ export function parseWhatIf(args: readonly string[]): WhatIfArguments | string {
 export function whatIfQuestion(
   { files, broken }: WhatIfArguments,
   namespace: string,
-  disk: Disk,
+  disk: SourceFiles,
   absolute: (path: string) => string,
 ): EditQuestion {
   if (broken !== undefined) {
@@ -78,15 +75,26 @@ export function whatIfQuestion(
   const filesAt = (path: string): readonly EditedFile[] => {
     const names = disk.names(absolute(path));
     if (names === undefined) return read(path);
-    if (names.some((name) => /^(?:Chart|kustomization)\.ya?ml$/.test(name)))
-      throw new Error(
-        `"${path}" is a chart or an overlay. Write the output of "helm template" or "kubectl kustomize" to a file, and name that`,
-      );
+    if (names.some((name) => /^Chart\.ya?ml$/.test(name)))
+      throw new Error(`"${path}" is a chart. Write the output of "helm template" to a file, and name that`);
+    if (names.some((name) => KUSTOMIZATION.test(name))) return [builtOverlay(path, absolute(path), disk)];
     const manifests = names.filter((name) => /\.(?:ya?ml|json)$/.test(name)).sort();
     if (manifests.length === 0) throw new Error(`the folder "${path}" has no manifests`);
     return manifests.flatMap((name) => read(`${path.replace(/[/\\]+$/, '')}/${name}`));
   };
   return { files: files.flatMap(filesAt), namespace };
+}
+
+/** The objects that `kubectl apply -k` would send. */
+function builtOverlay(name: string, folder: string, disk: SourceFiles): EditedFile {
+  const { documents, failures, unknown } = loadKustomize().renderOverlay(disk, disk.realPath?.(folder) ?? folder);
+  const [[failure], [gap]] = [failures, unknown];
+  if (gap !== undefined)
+    throw new Error(
+      `kubelab can't build "${name}": ${gap.message}\nWrite the output of "kubectl kustomize" to a file, and name that`,
+    );
+  if (failure !== undefined) throw new Error(`${name}: ${failure.message}`);
+  return { name, text: documents.map(({ text }) => text).join('---\n') };
 }
 
 export function progressText(state: Extract<WhatIfState, { readonly share: number }>): string {
