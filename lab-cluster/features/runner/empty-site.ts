@@ -4,11 +4,18 @@ import { standInTexts } from '../../api/shared/object/stand-in.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { LoggedRequest } from '../../components/network/logged-request.ts';
 import { isWithin } from '../../components/node/images/configured-by.ts';
+import type { StartGap } from '../../components/node/runtime/gap-types.ts';
 import { unlessSecret } from '../../explain/judge/request/citations.ts';
 import { callOf } from '../../explain/judge/request/failed-call.ts';
 import { mountAt, mountsOf } from '../../manifests/application/hazards/reading/mounts.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
+import type { AssumptionName } from '../../manifests/application/model-types.ts';
 import { DEFAULT_ROOT } from '../../unix/servers/nginx/default-root.ts';
+
+/** None of these means that code wasn't run. */
+const OF_SETTINGS: readonly AssumptionName[] = ['despite-risk', 'stand-in', 'ignored-setting'];
+/** With these directives of nginx, another program makes the pages. */
+const MAKES_PAGES = /_pass$|^js_|^load_module$/;
 
 /**
  * `always`: nothing ever fills the volume. `at-first`: it is a new disk, which the user may fill by hand.
@@ -43,14 +50,28 @@ export function absentSiteFolder(cluster: Cluster, request: LoggedRequest): stri
   const pod = cluster.objectAt(`pods/${request.pod}`);
   const workload = pod && workloadOf(pod);
   const folder = fault.file.slice(0, fault.file.lastIndexOf('/'));
-  if (workload === undefined || folder === '' || folder === DEFAULT_ROOT) return undefined;
+  if (pod === undefined || workload === undefined || folder === '' || folder === DEFAULT_ROOT) return undefined;
   const mounts = workload.containers.flatMap((placed) => (placed.role === 'main' ? mountsOf(placed, workload) : []));
   const hasVolume = mounts.some(({ at }) => isWithin(at, folder) || isWithin(folder, at));
-  if (hasVolume || mayGetPage(cluster, request)) return undefined;
+  if (hasVolume || mayMakePage(cluster, request, pod)) return undefined;
   return unlessSecret(callOf(request, cluster.whySource(request.startUs)), folder);
 }
 
 /** Code that wasn't run may write the page, and a stand-in is empty only because kubelab has made it up. */
 function mayGetPage(cluster: Cluster, { pod }: LoggedRequest): boolean {
   return cluster.why(`pods/${pod}`)?.assumptions?.some(({ name }) => name !== 'despite-risk') === true;
+}
+
+/** Outside the volumes, a page can only come from code that wasn't run. A stand-in or a timeout brings none. */
+function mayMakePage(cluster: Cluster, request: LoggedRequest, pod: Pod): boolean {
+  const { assumptions = [] } = cluster.why(`pods/${request.pod}`) ?? {};
+  const gaps =
+    cluster
+      .whySource()
+      .evidence?.(pod)
+      .flatMap((container) => container.gaps) ?? [];
+  const mayAnswer = (gap: StartGap): boolean =>
+    gap.type === 'unread-files' ||
+    (gap.type === 'directives' && gap.names?.some((name) => MAKES_PAGES.test(name)) !== false);
+  return assumptions.some(({ name }) => !OF_SETTINGS.includes(name)) || gaps.some(mayAnswer);
 }

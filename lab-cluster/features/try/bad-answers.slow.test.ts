@@ -68,6 +68,8 @@ test('asks about a site whose folder is in no image or volume, but not about a s
     'app.yaml': [
       ...site('typo', 'root /usr/share/nginx/htlm;'),
       ...site('tried', 'root /srv/www; location / { try_files $uri $uri/ =404; }'),
+      ...site('uploads', 'root /srv/shop; client_max_body_size 5m;'),
+      ...site('php', 'root /srv/php; location / { fastcgi_pass right:80; }'),
       ...site('files-only', 'root /usr/share/nginx/html; location / { try_files $uri =404; }'),
       ...site('right', 'root /usr/share/nginx/html;'),
       ...site('proxy', 'location /api/ { proxy_pass http://right/; }'),
@@ -78,5 +80,6 @@ test('asks about a site whose folder is in no image or volume, but not about a s
   expect(report.causes.map(({ text }) => text)).toEqual([
     'In the simulation, the request to http://typo/ fails (404 Not Found): the server looks for its start page in /usr/share/nginx/htlm, but neither its image nor a volume has one there.',
     'In the simulation, the request to http://tried/ fails (404 Not Found): the server looks for its start page in /srv/www, but neither its image nor a volume has one there.',
+    'In the simulation, the request to http://uploads/ fails (404 Not Found): the server looks for its start page in /srv/shop, but neither its image nor a volume has one there.',
   ]);
 });
