@@ -27,8 +27,7 @@ export interface PlacedPath {
 export function servingController(ingress: Ingress, around: Surroundings): IngressController | undefined {
   const name = classNameOf(ingress);
   const all = around.ofKind<IngressClass>('IngressClass');
-  const standard = all.filter(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS_ANNOTATION] === 'true');
-  const [own] = name === undefined ? standard : around.named<IngressClass>({ kind: 'IngressClass', name });
+  const own = classOf(ingress, around);
   if (own !== undefined) return controllerOfClass(own.spec.controller);
   if (name !== undefined) return hintedController(ingress);
   const installed = new Set([
@@ -36,6 +35,15 @@ export function servingController(ingress: Ingress, around: Surroundings): Ingre
     ...[...around.index(installedControllers).values()].map(([first]) => controllerIn(first?.spec.containers)),
   ]);
   return installed.size === 1 ? [...installed][0] : hintedController(ingress);
+}
+
+/** The IngressClass that it names, or else the default one. */
+export function classOf(ingress: Ingress, around: Surroundings): IngressClass | undefined {
+  const name = classNameOf(ingress);
+  if (name !== undefined) return around.named<IngressClass>({ kind: 'IngressClass', name })[0];
+  return around
+    .ofKind<IngressClass>('IngressClass')
+    .find(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS_ANNOTATION] === 'true');
 }
 
 /** The Deployments and DaemonSets that serve the object, if it is an Ingress. */

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import { PREFIX } from '../../unix/servers/ingress/rules/annotations.ts';
 import { type Settings, settingsOf } from '../../unix/servers/ingress/rules/settings.ts';
-import { servingController, workloadsOfController } from './ingress-controller.ts';
+import { classOf, servingController, workloadsOfController } from './ingress-controller.ts';
 import { dataOf } from './object-data.ts';
 import { grouped, type Surroundings } from './surroundings.ts';
 
@@ -21,28 +21,30 @@ const USUAL: NginxController = { settings: settingsOf({}), isPresent: false, has
 
 /** Undefined if another controller serves the Ingress, or nothing shows which one does. */
 export function nginxControllerOf(ingress: Ingress, around: Surroundings): NginxController | undefined {
-  return servingController(ingress, around) === INGRESS_NGINX ? (around.index(presentController) ?? USUAL) : undefined;
+  if (servingController(ingress, around) !== INGRESS_NGINX) return undefined;
+  const present = around.index(presentControllers);
+  // Simplified: if no controller has the Ingress's class, the first one stands for all.
+  return present.get(classOf(ingress, around)?.spec.controller ?? '') ?? [...present.values()][0] ?? USUAL;
 }
 
-/** Simplified: the first controller stands for all. */
-function presentController(around: Surroundings): NginxController | undefined {
+/** By the value of --controller-class. A cluster may have one for public traffic, and one for internal traffic. */
+function presentControllers(around: Surroundings): ReadonlyMap<string, NginxController> {
+  const controllers = new Map<string, NginxController>();
   for (const { object, spec } of workloadsOfController(INGRESS_NGINX, around)) {
     for (const { image = '', command = [], args = [] } of spec.containers) {
-      if (!INGRESS_NGINX.image.test(image)) continue;
       const argv = [...command, ...args];
+      const controllerClass =
+        argv.find((word) => word.startsWith('--controller-class='))?.replace(/^.*?=/, '') ?? 'k8s.io/ingress-nginx';
+      if (!INGRESS_NGINX.image.test(image) || controllers.has(controllerClass)) continue;
       const name = argv.find((word) => word.startsWith('--configmap='))?.replace(/^.*\//, '') ?? '';
       const [configMap] = around.named({ kind: 'ConfigMap', namespace: object.metadata.namespace, name });
       const data = configMap && Object.fromEntries(dataOf(configMap));
       const settings = settingsOf({ release: /:v?(\d+\.\d+(?:\.\d+)?)/.exec(image)?.[1], argv, data });
-      return {
-        settings,
-        isPresent: true,
-        hasWebhook: argv.some((word) => word.startsWith('--validating-webhook=')),
-        configMap,
-      };
+      const hasWebhook = argv.some((word) => word.startsWith('--validating-webhook='));
+      controllers.set(controllerClass, { settings, isPresent: true, hasWebhook, configMap });
     }
   }
-  return undefined;
+  return controllers;
 }
 
 /** By host, the Ingresses that make nginx read all paths of that host as regular expressions. */

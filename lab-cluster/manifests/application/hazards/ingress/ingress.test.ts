@@ -133,3 +133,19 @@ test('names what the simulated controller ignores, and nothing else', () => {
     'kubelab ignores use-gzip in ConfigMap settings of ingress-nginx',
   ]);
 });
+
+test('with two controllers, an Ingress rests on the settings of the one that has its class', () => {
+  const internal = controller('v1.15.1', '{use-gzip: "true"}')
+    .replace('{name: c}', '{name: internal}')
+    .replaceAll('settings', 'internal-settings')
+    .replace('--configmap', '--controller-class=k8s.io/internal-ingress-nginx, --configmap');
+  const ingressClass =
+    '{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: internal}, spec: {controller: k8s.io/internal-ingress-nginx}}';
+  const application = applicationOf(
+    [ingress({}, { className: 'internal' }), ingressClass, controller('v1.15.1'), internal].join('\n---\n'),
+  );
+  const assumptions = application.around.ofKind('Ingress').flatMap((object) => application.assumptionsOf(object));
+  expect(assumptions.map(({ text }) => text)).toEqual([
+    'kubelab ignores use-gzip in ConfigMap internal-settings of ingress-nginx',
+  ]);
+});
