@@ -38,11 +38,14 @@ export function rehearsalWay(
   const known = store.objectAt(`endpoints/${keyOf(plan.entry)}`, sim.clock.nowUs - lagUs(sim, 'rulesLagMs')) as
     | Endpoints
     | undefined;
-  const wanted = ports.find(({ protocol = 'TCP' }) => protocol === 'TCP')?.name ?? '';
+  const { name: wanted = '', targetPort } = ports.find(({ protocol = 'TCP' }) => protocol === 'TCP') ?? {};
+  // Only the endpoints know the number of a named port, and the ports of a Service without a selector.
+  const planned =
+    typeof targetPort === 'number' && plan.entry.spec.selector !== undefined ? plan.urls[0]?.port : undefined;
   const servers = (known?.subsets ?? []).flatMap(({ addresses = [], ports: open = [] }) =>
     open
       .filter(({ name = '' }) => name === wanted)
-      .flatMap(({ port }) => addresses.map(({ ip }) => ({ address: ip, port }))),
+      .flatMap(({ port }) => addresses.map(({ ip }) => ({ address: ip, port: planned ?? port }))),
   );
   return { from, to: pick(servers) };
 }

@@ -5,7 +5,9 @@ import type { Surroundings } from '../../manifests/application/surroundings.ts';
 import { usesHttps } from '../../manifests/application/entrances/entrances-of.ts';
 import { servingController, workloadsOfController } from '../../manifests/application/ingress-controller.ts';
 import { controllerToInstall, INGRESS_CONTROLLERS } from '../../api/networking/ingress/controllers.ts';
-import type { Service } from '../../api/core/service/types.ts';
+import { answerAt, listeningOf, runningContainers } from '../../manifests/application/listening.ts';
+import { selectionOf } from '../../manifests/application/selection.ts';
+import type { Service, ServicePort } from '../../api/core/service/types.ts';
 import {
   GATEWAY_GROUP,
   type Gateway,
@@ -83,9 +85,26 @@ function enterService(parts: Parts, entry: Service, wanted: number | undefined):
   if (found === undefined)
     return `Service ${entry.metadata.name} has no TCP port${wanted === undefined ? '' : ` ${wanted}`}.`;
   const scheme = schemeOf(parts, { service: keyOf(entry), port: found.port });
-  // Clients of a headless Service connect directly to its pods.
-  const port = clusterIP === 'None' && typeof found.targetPort === 'number' ? found.targetPort : found.port;
+  const port = clusterIP === 'None' ? podPortOf(entry, found, parts.application.at().around) : found.port;
   return { entry, urls: [{ scheme: scheme === 'other' ? 'tcp' : scheme, host: entry.metadata.name, port, path: '/' }] };
+}
+
+/**
+ * Clients of a headless Service connect directly to its pods, at a port of their own choice. So if the pods have other
+ * ports than the targetPort, the requests go to one of those.
+ */
+function podPortOf({ metadata, spec }: Service, { port, targetPort }: ServicePort, around: Surroundings): number {
+  if (typeof targetPort !== 'number') return port;
+  const { selector: matchLabels = {} } = spec;
+  if (Object.keys(matchLabels).length === 0) return targetPort;
+  const servers = selectionOf(metadata.namespace, { matchLabels }, around).samples;
+  const lacksTarget = (server: Workload): boolean =>
+    ['closed', 'undeclared'].includes(answerAt(server, targetPort, around).is);
+  if (!servers.every(lacksTarget)) return targetPort;
+  const open = servers.flatMap((server) =>
+    runningContainers(server).flatMap((placed) => listeningOf(server, placed, around).ports),
+  );
+  return open.includes(port) ? port : (open[0] ?? targetPort);
 }
 
 function enterIngress({ store, application }: Parts, ingress: Ingress): Entered | string {

@@ -59,6 +59,14 @@ const causes = defineWording({
     repair: withPort(need, address, target),
     note: { ...portNote(address, 'Pods have', [target]), title: 'A headless Service maps no port.' },
   }),
+  headlessTarget: ({ address, need, target }: { address: Address; need: Need; target: number }) => ({
+    state: `disagrees with Service ${need.wants.name}`,
+    because: `${portClause(address)}, like the pods, but the headless Service ${need.wants.name} has the targetPort ${target}`,
+    repair: safe(
+      `Set the targetPort of Service ${need.wants.name} to ${address.setting.isSecret ? 'the port of its pods' : address.port}, unless they should listen on ${target}`,
+    ),
+    note: { ...portNote(address, 'targetPort', [target]), title: 'A headless Service maps no port.' },
+  }),
   podPortClosed: ({ address, need, open }: { address: Address; need: Need; open: readonly number[] }) => ({
     because: `${portClause(address)}, but the pods of the headless Service ${need.wants.name} listen on ${listed(open.map(String))}`,
     repair: open.length === 1 && open[0] ? withPort(need, address, open[0]) : safe('Use a port of the pods'),
@@ -174,7 +182,7 @@ export function addressLink(workload: Workload, address: Address, around: Surrou
   const fault =
     use === 'mention' || isUnreadable(named.wants, around)
       ? undefined
-      : ((named.isOfPod ? undefined : portFault(need, address, services)) ??
+      : ((named.isOfPod ? undefined : portFault(need, address, services, around)) ??
         closedPodPort(need, address, services, around));
   // The pod starts also if the port is wrong, unless it waits for it.
   const call = address.place.in === 'nginx' && use === 'start' ? { ...address, use: 'call' as const } : address;
@@ -257,17 +265,15 @@ function knownAddresses(): Map<Workload, readonly Address[]> {
   return new Map();
 }
 
-function faulty(
-  need: Need,
-  { use }: Address,
-  fault: Omit<Fault, 'outcome' | 'state'>,
-  targets: readonly Service[] = [],
-): Link {
+/** If it has no outcome and state of its own, the use of the address decides them. */
+type AddressFault = Omit<Fault, 'outcome' | 'state'> & Partial<Pick<Fault, 'outcome' | 'state'>>;
+
+function faulty(need: Need, { use }: Address, fault: AddressFault, targets: readonly Service[] = []): Link {
   // A program may ignore a setting.
   const outcome = use === 'start' || use === 'call' ? 'fails' : 'may-fail';
   const link = brokenLink(
     need,
-    { ...fault, outcome, ...(use === 'start' ? CANNOT_START : causes.cannotReach({ need })) },
+    { outcome, ...(use === 'start' ? CANNOT_START : causes.cannotReach({ need })), ...fault },
     targets,
   );
   return use === 'start' ? neededAtStart(link) : link;
@@ -343,7 +349,8 @@ function portFault(
   need: Need,
   address: Address,
   services: readonly Service[],
-): Omit<Fault, 'outcome' | 'state'> | undefined {
+  around: Surroundings,
+): AddressFault | undefined {
   const { port } = address;
   const ports = portsOf(services);
   if (port === undefined || services.some(({ spec }) => spec.type === 'ExternalName')) return undefined;
@@ -351,6 +358,11 @@ function portFault(
   if (services.some(({ spec }) => spec.clusterIP === 'None')) {
     const target = ports.find((each) => each.port === port)?.targetPort;
     if (typeof target !== 'number' || ports.some(({ targetPort }) => targetPort === port)) return undefined;
+    const servers = serversOf(services, around);
+    const hasPort = (server: Workload, each: number): boolean =>
+      ['open', 'declared'].includes(answerAt(server, each, around).is);
+    if (servers.length > 0 && servers.every((server) => hasPort(server, port) && !hasPort(server, target)))
+      return { name, outcome: 'may-fail', ...causes.headlessTarget({ address, need, target }) };
     return { name, ...causes.headlessPort({ address, need, target }) };
   }
   if (ports.some((each) => each.port === port) || mayGetOwnPort(address)) return undefined;
@@ -374,9 +386,7 @@ function closedPodPort(
   const isHeadless = ({ spec }: Service): boolean =>
     spec.clusterIP === 'None' && Object.keys(spec.selector ?? {}).length > 0;
   if (port === undefined || mayGetOwnPort(address) || !services.every(isHeadless)) return undefined;
-  const servers = services.flatMap(
-    ({ metadata, spec }) => selectionOf(metadata.namespace, { matchLabels: spec.selector ?? {} }, around).samples,
-  );
+  const servers = serversOf(services, around);
   if (servers.some((server) => answerAt(server, port, around).is !== 'closed')) return undefined;
   const open = servers.flatMap((server) =>
     runningContainers(server).flatMap((placed) => listeningOf(server, placed, around).ports),
@@ -384,6 +394,12 @@ function closedPodPort(
   // A pod without any server may wait for the user to start one.
   if (open.length === 0) return undefined;
   return { name: 'missing-service-port', ...causes.podPortClosed({ address, need, open: [...new Set(open)] }) };
+}
+
+function serversOf(services: readonly Service[], around: Surroundings): readonly Workload[] {
+  return services.flatMap(({ metadata, spec: { selector: matchLabels = {} } }) =>
+    Object.keys(matchLabels).length === 0 ? [] : selectionOf(metadata.namespace, { matchLabels }, around).samples,
+  );
 }
 
 function absentLink(
