@@ -155,9 +155,18 @@ function roundOf(scenarios: readonly Scenario[], runs: number, results: readonly
   return {
     played,
     assumptions: new Set(results.flatMap(({ assumptions }) => assumptions)),
-    caveats: results.flatMap(({ caveats }) => caveats),
+    caveats: caveatsOfRound(scenarios, runs, results),
     seen: [...grouped(seen, ({ key }) => [key]).values()].map((same) => same.reduce(merge)),
   };
+}
+
+/** The other scenarios start no CronJob. So if the start was played, it alone says what hasn't run. */
+function caveatsOfRound(scenarios: readonly Scenario[], runs: number, results: readonly Played[]): readonly Caveat[] {
+  const isOfStart = (index: number): boolean => scenarios[Math.floor(index / runs)]?.name === 'start';
+  const hasStart = results.some((_, index) => isOfStart(index));
+  return results.flatMap(({ caveats }, index) =>
+    hasStart && !isOfStart(index) ? caveats.filter(({ name }) => name !== 'not-run') : caveats,
+  );
 }
 
 /** A failed request shows a finding better than a race that was won. */

@@ -87,6 +87,14 @@ export function caveatsOfRun(run: RehearsalRun): readonly Caveat[] {
   return [...caveatsOf([...run.applied].flatMap((key) => lastRuledOn(run.cluster, key) ?? [])), ...ofNeeds];
 }
 
+/** Call this after the CronJobs have had their Jobs. Until then, nothing has recorded their unread settings. */
+export function noteSettingsOfCronJobs(run: RehearsalRun): void {
+  const source = run.cluster.whySource();
+  for (const object of run.objects.filter(isActiveCronJob))
+    for (const { name, text } of startAssumptionsOf(object, source))
+      if (name === 'ignored-setting') run.assumptions.add(`${object.kind} ${object.metadata.name}: ${text}.`);
+}
+
 /** Reports the problems that the judge has found since it was last asked. */
 export function reportNewFailures(run: RehearsalRun): void {
   for (const object of newFailures(run)) run.fail(object);

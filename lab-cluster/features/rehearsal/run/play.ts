@@ -125,7 +125,8 @@ function play({ run, observations, problems, caveats, events }: Started, scenari
       ? newInUpgrade(run, problems, observations.all)
       : [...problems, ...observations.all],
     assumptions: [...run.assumptions],
-    caveats,
+    // Only the start runs the Jobs of CronJobs, and lets scripts reach their end.
+    caveats: scenario.name === 'start' && !isSkipped ? caveatsOfRun(run) : caveats,
     isSkipped,
     events: events + cluster.eventCount - eventCount,
     seconds: (cluster.nowUs - nowUs) / 1_000_000,

@@ -2,7 +2,7 @@
 import { lastingStatuses } from '../../../api/core/pod/readiness.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
 import { lateExitOf, watchedContainers } from '../../runner/watch/watched-containers.ts';
-import { askApplication, reportNewFailures } from '../run/inspect.ts';
+import { askApplication, noteSettingsOfCronJobs, reportNewFailures } from '../run/inspect.ts';
 import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import { underTraffic } from '../run/traffic.ts';
 import { defineScenario } from './scenario.ts';
@@ -21,6 +21,7 @@ export const start = defineScenario({
     }
     for (const _ of run.whileAnythingIsLeft()) reportRestarts();
     reportNewFailures(run);
+    noteSettingsOfCronJobs(run);
     for (const pending of run.pending) {
       if (!run.failed.has(run.keyOf(pending.workload)))
         run.report({ type: 'pending', object: pending.workload, pending });

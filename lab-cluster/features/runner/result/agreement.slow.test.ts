@@ -140,10 +140,7 @@ describe('a Job that is deleted as soon as it ends', () => {
     ['by its TTL', job],
     ["by its CronJob's history limit", cronJob],
   ])('%s', (_, manifest) => {
-    test('runs in a try if all its code is simulated', async () => {
-      const { tried, tested } = await reportsOf([web, manifest(SUCCEEDS)]);
-      expect({ try: tried.title, test: tested.outcome }).toEqual({ try: 'It runs', test: 'passed' });
-    });
+    test('runs if all its code is simulated', () => expectTitle('It runs', [web, manifest(SUCCEEDS)]));
 
     test.each([
       [`image: "${OWN_IMAGE}"`, OWN_IMAGE],
@@ -153,6 +150,11 @@ describe('a Job that is deleted as soon as it ends', () => {
       const tried = await expectTitle('The wiring holds', [web, manifest(container)]);
       expect(JSON.stringify(tried)).toContain(assumed);
     });
+  });
+
+  test("has its CronJob's untested settings in the report of a test", async () => {
+    const { tested } = await reportsOf([web, cronJob(`${SUCCEEDS}, resources: { limits: { memory: 5Mi } }`)]);
+    expect(tested.assumptions).toContainEqual(expect.stringMatching(/^CronJob task: .* at most 5Mi/));
   });
 
   test('is broken if it has failed', () =>
@@ -311,6 +313,27 @@ describe('with a confirmed Secret', () => {
     const job = `{ spec: { template: { spec: { restartPolicy: Never, containers: [${container}] } } } }`;
     const backup = flowManifest('CronJob', 'backup', `spec: { schedule: "0 3 * * *", jobTemplate: ${job} }`);
     expect((await reportsOf([...database, backup], config)).tried.outcome).toBe(outcome);
+  });
+});
+
+describe("a headless Service whose targetPort isn't the port of its pods", () => {
+  const cache = [
+    flowWorkload('cache', { image: 'redis:7.4', container: 'ports: [{ containerPort: 6379 }]' }),
+    flowService('cache', 'cache', 'clusterIP: None, ports: [{ port: 6379, targetPort: 6380 }]'),
+  ];
+
+  test('breaks nothing, because its clients choose the port', async () => {
+    const { tried, tested } = await reportsOf(cache);
+    expect([tried.outcome, tested.outcome]).toEqual(['passed', 'passed']);
+  });
+
+  test('is a question if a client names the port, and the advice keeps that working address', async () => {
+    const container = 'env: [{ name: REDIS_URL, value: "redis://cache:6379" }]';
+    const client = flowWorkload('api', { image: OWN_IMAGE, container });
+    const { questions } = await expectTitle('Open questions', [...cache, client]);
+    expect(questions).toMatchObject([
+      { advice: expect.stringContaining('Set the targetPort of Service cache to 6379') },
+    ]);
   });
 });
 
