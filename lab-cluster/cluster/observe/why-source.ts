@@ -45,6 +45,7 @@ import { stoppedPods } from '../../components/node/stopped-pods.ts';
 import type { EpisodeList } from '../inputs/episode-list.ts';
 import { pastActions } from './past-actions.ts';
 import { pastPodsOf } from './past-pods.ts';
+import { standInsReadBy } from './read-stand-ins.ts';
 import { failedRequestsAt, LOOK_BACK_REQUESTS } from './failed-requests.ts';
 import { kubeletWaitAt, probeFailureAt } from './kubelet-wait.ts';
 
@@ -132,6 +133,7 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
     startProblem: (pod, container) => startProblemOf(kernel, pod, container),
     containers: (pod) => slot(containers, pod, () => containersOf(kernel, pod, timeUs ?? kernel.nowUs)),
     evidence: (pod) => slot(evidence, pod, () => evidenceOf(kernel, pod, (model ??= application.at(timeUs)).around)),
+    standInsRead: (pod) => standInsReadBy(kernel, pod, timeUs ?? kernel.nowUs),
     listening: (pod) => (timeUs === undefined ? openPortsOf(kernel, pod) : pastPortsOf(kernel, pod, timeUs)),
     dateMs: kernel.calendar.dateUs(timeUs ?? kernel.nowUs) / 1000,
     activeFaults: () => faults.causes(timeUs),

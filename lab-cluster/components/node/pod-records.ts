@@ -18,6 +18,8 @@ export interface SourceRead {
   /** Undefined, with revision 0, if the read failed. */
   readonly uid: string | undefined;
   readonly revision: number;
+  /** kubelab had made it up. */
+  readonly isStandIn?: true;
 }
 
 interface Entry<Kind> {

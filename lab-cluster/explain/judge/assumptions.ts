@@ -22,6 +22,7 @@ import { containerNamed, ownedBy, podsBehind } from './owned-pods.ts';
 import { type Finding, isHarmless, type Remark, type WhySource } from './question.ts';
 import { type Assumed, lostRecords, uncheckedSettings } from './records/containers.ts';
 import { deletedPodsOf, hasLostItsJobs } from './records/latest-runs.ts';
+import { formerStandIns } from './records/stand-ins.ts';
 import { imageAssumptionsOf, startAssumptionsOf } from './records/start-assumptions.ts';
 import type { WhyAssumption } from './why-types.ts';
 import { despiteText, gapText, runAssumptions } from './wording/assumptions.ts';
@@ -43,6 +44,7 @@ export function assumptionsOf(stored: KubeObject, source: WhySource): readonly A
       ...uncheckedSettings(pod, source),
       ...lostRecords(pod, source),
     ]),
+    ...pods.flatMap((pod) => formerStandIns(pod, source)),
     ...madeUpAnswers(object, source),
     ...ofSettings(object, source),
     ...ofSkew(object, source),

@@ -10,7 +10,7 @@ import type { ComponentProblem } from '../../components/client/settings/componen
 import type { CurrentFailure } from '../../components/network/current-failures.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
 import type { StartProblem } from '../../components/node/images/conditions/condition-types.ts';
-import type { ProbeKind } from '../../components/node/pod-records.ts';
+import type { ProbeKind, SourceRead } from '../../components/node/pod-records.ts';
 import type { PlaceholderPorts, StartGap } from '../../components/node/runtime/gap-types.ts';
 import type { RejectedNode } from '../../components/scheduler/rejection-types.ts';
 import type { Application } from '../../manifests/application/application.ts';
@@ -148,6 +148,8 @@ export interface WhySource extends Partial<PodHistory> {
   /** The user's latest actions, newest first. */
   readonly actions?: () => readonly PastAction[];
   readonly activeFaults?: () => readonly ActiveFault[];
+  /** The stand-ins that the kubelet had read for the pod's containers when it last started them. */
+  readonly standInsRead?: (pod: Pod) => readonly SourceRead[];
   /** Whether the first run of the container used a file of its own that a user had changed or removed. */
   readonly wasEditedInFirstRun?: (pod: Pod, container: string) => boolean;
   /** Whether the container had a fault when it ended at this time, and that fault is over. */

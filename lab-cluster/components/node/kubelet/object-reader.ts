@@ -10,6 +10,7 @@ import type { Context, Micros, Sim, Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
+import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import type { SourceRead } from '../pod-records.ts';
 import type { Lack } from './pass-facts.ts';
 
@@ -78,7 +79,9 @@ export class ObjectReader {
 export function addSource(sources: SourceRead[], kind: ReadKind, name: string, read: ReadResult): void {
   if (name === ROOT_CERTIFICATE || sources.some((known) => known.kind === kind && known.name === name)) return;
   const metadata = read.ok ? read.object.metadata : undefined;
-  sources.push({ kind, name, uid: metadata?.uid, revision: Number(metadata?.resourceVersion ?? 0) });
+  const revision = Number(metadata?.resourceVersion ?? 0);
+  const isStandIn = read.ok && standInTexts(read.object).length > 0;
+  sources.push({ kind, name, uid: metadata?.uid, revision, ...(isStandIn && { isStandIn }) });
 }
 
 /** The values as text, for variables. Values that are not text are left out. */

@@ -1,5 +1,7 @@
 // Reads what the runner has noted on each stand-in that it supplied. An object inherits the notes of all that it needs,
-// routes to or calls, because a placeholder never makes the calls that its real program would.
+// routes to or calls, because no run makes every call that the real program would. The kubelet's records add the
+// stand-ins that are gone, but whose values a container still has.
+import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { NODE_STAND_INS, standInTexts, SUBSTITUTE } from '../../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
@@ -8,7 +10,9 @@ import { distinctAssumptions } from '../../../manifests/application/assumptions/
 import type { AssumedWords, Assumption } from '../../../manifests/application/model-types.ts';
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
+import type { WhySource } from '../question.ts';
 import { runAssumptions } from '../wording/assumptions.ts';
+import type { Assumed } from './containers.ts';
 
 /** Simplified: a stand-in behind more objects than this is not found. */
 const MAX_OBJECTS = 200;
@@ -32,6 +36,16 @@ export function standInAssumptions(object: KubeObject, application: Application)
   const named = (name: Assumption['name'], all: readonly AssumedWords[]): readonly Assumption[] =>
     distinctAssumptions(all).map((words) => ({ name, about: 'setting', object, path: ['kind'], ...words }));
   return [...named('stand-in', assumed), ...named('substitute', basis.flatMap(substituteTexts).map(described))];
+}
+
+/** The stand-ins that the pod's containers have started with, and that the user has replaced or deleted since. */
+export function formerStandIns(pod: Pod, source: WhySource): readonly Assumed[] {
+  return (source.standInsRead?.(pod) ?? []).flatMap((read) => {
+    const wanted = { kind: read.kind === 'secret' ? 'Secret' : 'ConfigMap', name: read.name };
+    const present = source.application().around.named({ ...wanted, namespace: pod.metadata.namespace });
+    if (present.some((object) => standInTexts(object).length > 0)) return [];
+    return [{ name: 'stand-in', ...runAssumptions.formerStandIn(wanted) }];
+  });
 }
 
 function canChangeResult({ kind }: KubeObject, basis: readonly KubeObject[]): boolean {

@@ -75,6 +75,10 @@ export const runAssumptions = defineAssumptions({
   }),
   /** A stand-in is stored with its description. */
   annotated: ({ annotation }: { annotation: string }) => ({ text: annotation }),
+  formerStandIn: ({ kind, name }: { kind: string; name: string }) => ({
+    text: `a container was started with kubelab's stand-in for ${kind} ${name}, so it may still use the made-up values`,
+    next: `Restart it with your own ${kind}`,
+  }),
   specialNodes: ({ key }: { key: string }) => ({ text: `kubelab assumes that the cluster has nodes with ${key}` }),
   madeUpAnswer: ({ service }: { service: string }) => ({
     text: `kubelab doesn't run the program behind Service ${service}, and has made up its answers`,

@@ -16,7 +16,9 @@ export interface Need extends ObjectName {
   readonly madeFrom?: ObjectName | undefined;
   /** The name is probably wrong, because the files are complete and have only these Services in its namespace. */
   readonly doubt?: { readonly services: readonly string[] } | undefined;
-  /** The config says that the cluster has it, with these keys. The entry `true` also covers keys that it doesn't name. */
+  /**
+   * The config says that the cluster has it, with these keys. The entry `true` also covers keys that it doesn't name.
+   */
   readonly confirmed?: { readonly keys: readonly string[]; readonly coversOtherKeys: boolean };
   /** The config doesn't confirm it, but confirms this similar name. */
   readonly meant?: string;
