@@ -209,6 +209,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'base',
       'api',
       'clients/kubectl',
+      'clients/rendering/rendering.ts',
       'pictures',
       'explain/view-model/architecture',
       'features/runner/result/result.ts',

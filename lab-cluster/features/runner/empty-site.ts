@@ -53,7 +53,7 @@ export function absentSiteFolder(cluster: Cluster, request: LoggedRequest): stri
   if (pod === undefined || workload === undefined || folder === '' || folder === DEFAULT_ROOT) return undefined;
   const mounts = workload.containers.flatMap((placed) => (placed.role === 'main' ? mountsOf(placed, workload) : []));
   const hasVolume = mounts.some(({ at }) => isWithin(at, folder) || isWithin(folder, at));
-  if (hasVolume || mayMakePage(cluster, request, pod)) return undefined;
+  if (hasVolume || mayMakePage(cluster, request, pod as Pod)) return undefined;
   return unlessSecret(callOf(request, cluster.whySource(request.startUs)), folder);
 }
 
