@@ -30,6 +30,14 @@ describe('a broken edit gets the outcome of try', () => {
     ['the port of an unknown image', [unknown(), wrongPort]],
     ['a selector', [unknown(), flowService('web', '«web|webb»')]],
     [
+      'the port of a headless Service, and of the address that an unknown image has for it',
+      [
+        unknown(', env: [{ name: CACHE_URL, value: "redis://cache:«6379|6380»" }]'),
+        flowWorkload('cache', { image: 'redis:7', container: 'ports: [{ containerPort: 6379 }]' }),
+        flowService('cache', 'cache', 'clusterIP: None, ports: [{ port: «6379|6380» }]'),
+      ],
+    ],
+    [
       'a key',
       [
         flowManifest('ConfigMap', 'settings', 'data: { «mode|mood»: fast }'),

@@ -107,6 +107,7 @@ function problemOf(
   const judged = { object, cause, text: why.text, advice: why.next, signs };
   const mayExist = ruling.absent === 'dependency' || ruling.mistake?.hasLooseMatch === true;
   if (mayExist && isAskedFor(ruling.mistake?.name)) return { ...judged, state: 'failing', isUnproven: true };
+  if (ruling.state === 'broken' && ruling.restsOnPlaceholder) return { ...judged, state: 'failing', isUnproven: true };
   if (ruling.state === 'broken' || ruling.state === 'incomplete') return { ...judged, state: 'failing' };
   if (ruling.state === 'uncertain') return { ...judged, state: 'unfinished', isUnproven: true };
   if (sign?.type === 'ended' && sign.probe !== undefined && ruling.restsOnPlaceholder)
