@@ -52,3 +52,26 @@ test('a drain can be watched, and later actions share the idle terminal', () =>
     expect(user.window.terminals.open).toHaveLength(2);
     expect(user.terminal.raw).toMatch(/node\/node-1 drained[^]*No resources found/);
   }));
+
+test("after an action, a lesson's command still goes to the shell that the user has opened on a node", () =>
+  withUser({}, async (user) => {
+    await user.runs('openKubelabTerminal');
+    const onNode = user.terminal;
+    await user.types('ssh node-1');
+    await user.runs('getPods');
+    await user.does('lets a lesson type', () => user.app.terminals.run('echo "on $(hostname)"'));
+    await user.waits(1);
+    expect(onNode.raw).toContain('on node-1');
+  }));
+
+test("leaving a pod's shell after a mistyped command is no failed step", () =>
+  withUser({}, async (user) => {
+    await user.has(POD);
+    await user.runs('openKubelabTerminal');
+    for (const line of ['kubectl exec -it web -- sh', 'nonsense', 'exit']) await user.types(line);
+    await user.waits(1);
+    expect(user.terminal.raw).toContain('command terminated with exit code 127');
+    const { steps = [] } = (await user.call('flow', { root: user.app.lab.state?.newest ?? 0 })) ?? {};
+    expect(JSON.stringify(steps)).toContain('ended with exit code 127');
+    expect(steps.filter(({ isFailed }) => isFailed)).toEqual([]);
+  }));

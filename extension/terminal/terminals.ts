@@ -62,6 +62,8 @@ interface OpenTerminal {
   /** Undefined if VS Code has created it from the profile. */
   created?: vscode.Terminal;
   isUsed?: true;
+  /** It was opened because the user's own terminal was busy. */
+  isSpare?: boolean;
 }
 
 const HISTORY = 'terminalHistory';
@@ -174,7 +176,8 @@ export class Terminals implements vscode.Disposable {
     for (const open of this.#of(folder).toReversed()) {
       if (await open.pty.runIfIdle(script)) return this.#reveal(open, { preserveFocus: true });
     }
-    const added = this.#add(folder);
+    const isSpare = this.#of(folder).length > 0;
+    const added = Object.assign(this.#add(folder), { isSpare });
     this.#reveal(added, { preserveFocus: true });
     added.pty.run(script);
   }
@@ -230,7 +233,9 @@ export class Terminals implements vscode.Disposable {
   }
 
   #show({ folder = this.#defaultFolder(), editor, ...place }: TerminalPlace): OpenTerminal {
-    const known = this.#of(folder).findLast((open) => terminalOf(open) !== undefined);
+    const withTab = this.#of(folder).filter((open) => terminalOf(open) !== undefined);
+    // The next command of a lesson may be meant for the remote shell in the user's own terminal.
+    const known = withTab.findLast(({ isSpare }) => isSpare !== true) ?? withTab.at(-1);
     const open = known ?? this.#hidden(folder) ?? this.#add(folder, editor);
     this.#reveal(open, place);
     return open;

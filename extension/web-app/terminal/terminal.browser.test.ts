@@ -1,5 +1,6 @@
 // Tests the terminal of the web app in Chromium: its height, the keys of bash, and a shell that outlives its tab.
 import { expect } from '@playwright/test';
+import { ready, runCommand } from '../../test/web-app/file-steps.ts';
 import { test } from '../../test/web-app/page-tests.ts';
 import { LESSON_1 } from '../../test/web-app/window.ts';
 
@@ -29,5 +30,15 @@ test('the terminal of a lesson grows to 14 rows, has the keys of bash, and neith
   await tab.press('Open the terminal');
   await tab.type('echo is-$word');
   await tab.untilTerminalShows(/twowo.*is-kept/);
+  expect(tab.errors).toEqual([]);
+});
+
+test('an action opens a second terminal while a watch runs in the first', async ({ openPage }) => {
+  const tab = await ready(openPage('#/playground'));
+  await tab.type('kubectl get nodes -w');
+  await tab.untilTerminalShows('VERSION');
+  await runCommand(tab, 'Get Pods');
+  await expect(tab.page.locator('.xterm-rows:visible')).toContainText('No resources found');
+  await expect(tab.page.getByRole('tab', { name: 'Terminal' })).toHaveCount(2);
   expect(tab.errors).toEqual([]);
 });
