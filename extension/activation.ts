@@ -70,6 +70,8 @@ import { SeenVersions } from './editor/seen-versions.ts';
 import { LogTerminals } from './pods/log-terminals.ts';
 import { appPageType, tourPageType } from './window/registry.ts';
 import { watchDoubledErrors } from './editor/doubled-errors.ts';
+import { createPageApi } from './cluster-panel/page-api.ts';
+import { AppliedFileIndex } from './window/applied-file-index.ts';
 
 const HOST_BUNDLE = 'dist/host/node.cjs';
 
@@ -127,12 +129,18 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     get warnings() {
       return warnings;
     },
+    get selection() {
+      return selection;
+    },
     get namespace() {
       return app.namespaces.name;
     },
   };
   const links = createLinkLoader(app);
   const warnings: ApplicationWarnings = new ApplicationWarnings(app, files);
+  const explorer = explorerOf(app);
+  const selection: SharedSelection = new SharedSelection(app, explorer);
+  clusterView.panel.serve(createPageApi(app));
   extension.subscriptions.push(
     vscode.Disposable.from(sources, results, app.rejections, ...connectStore(lab, store, mapper)),
     vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
@@ -141,13 +149,16 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
       documents,
       liveFiles,
       clusterView,
+      app.appliedFiles,
       app.course,
       app.debug,
       warnings,
       app.projects,
       app.manual,
     ),
-    ...createViews(app, new KindNotes(lab), files),
+    explorer,
+    selection,
+    ...createViews(app, files),
     vscode.Disposable.from(manifests, app.logTerminals, registerLinkHandler()),
     ...(arrangement === undefined ? [createReturningTerminal(app)] : []),
     ...registerCommands(app, commands),
@@ -164,7 +175,9 @@ export function registerCommands<Services extends App>(
 ): readonly vscode.Disposable[] {
   app.commands.push(...all);
   return all.map((command) =>
-    vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args)),
+    vscode.commands.registerCommand(command.id, (...args: unknown[]) =>
+      app.clusterView.actions.run(() => runCommand(app, command, args)),
+    ),
   );
 }
 
@@ -184,7 +197,8 @@ function createCoreServices(extension: vscode.ExtensionContext, app: () => App, 
   const untilBack = (): Promise<void> => clusterIsBack;
   const documents = new ObjectDocuments({ api, store, reader, lab, columns, addresses, kubernetes, untilBack });
   const secrecy = new Secrecy();
-  const clusterView = new ClusterView({ extension, lab, secrecy, documents, columns, addresses, reader, manifests });
+  const appliedFiles = new AppliedFileIndex(lab, reader, manifests);
+  const clusterView = new ClusterView({ extension, lab, secrecy, columns, addresses, manifests, appliedFiles });
   const seenVersions = new SeenVersions(extension.workspaceState);
   const liveFiles = new LiveFiles({
     api,
@@ -203,30 +217,33 @@ function createCoreServices(extension: vscode.ExtensionContext, app: () => App, 
   const clusterIsBack: Promise<void> = untilClusterIsBack(starter.continued, lab, store);
   const cluster = { lab, secrecy, keeper, starter, api, mapper, store, addresses, clusterIsBack };
   const editor = { kubernetes, reader, manifests, refusals, documents, liveFiles, diffs, columns, clusterView };
-  return { cluster, editor, files, log };
+  return { cluster, editor: { ...editor, appliedFiles }, files, log };
 }
 
-/** Everything that the user sees, besides the cluster view and the status bar. */
-function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonly vscode.Disposable[] {
-  const { lab, store, manifests, addresses, clusterView, reader, documents, verdicts } = app;
+function explorerOf(app: App) {
+  const { lab, namespaces, store, clusterView, secrecy, addresses, verdicts } = app;
+  const notes = new KindNotes(lab);
   const memory = app.extension.workspaceState;
-  const explorer = createExplorer({
+  return createExplorer({
     lab,
-    namespaces: app.namespaces,
+    namespaces,
     store,
-    picture: clusterView,
-    secrecy: app.secrecy,
+    picture: clusterView.shown,
+    secrecy,
     notes,
     addresses,
     verdicts,
     memory,
   });
+}
+
+/** Everything that the user sees, besides the cluster view, the tree and the status bar. */
+function createViews(app: App, files: WorkspaceFiles): readonly vscode.Disposable[] {
+  const { lab, manifests, clusterView, reader, documents, verdicts } = app;
   return [
     verdicts,
     app.namespaces,
-    new ProblemList({ verdicts, reader, manifests, documents, clusterView }),
-    explorer,
-    new SharedSelection(app, explorer),
+    new ProblemList({ verdicts, reader, manifests, documents, clusterView, appliedFiles: app.appliedFiles }),
     createBookmarksView(lab),
     createWaitingNotice(lab, clusterView),
     createPacketNotice(lab, clusterView),

@@ -36,6 +36,8 @@ import type { ObjectDocuments } from './window/object-documents.ts';
 import type { KubernetesVersion } from './project/kubernetes-version.ts';
 import type { Rejections } from './window/rejections.ts';
 import type { Layout } from './layout/layout.ts';
+import type { AppliedFileIndex } from './window/applied-file-index.ts';
+import type { FieldWish } from '../webview/extension-api.ts';
 
 /** The files, settings and objects that the manifest worker needs for warnings. The preview is drawn from them, too. */
 interface WarningInputs {
@@ -82,6 +84,9 @@ export interface App {
   readonly clusterIsBack: Promise<void>;
   readonly addresses: ServiceAddresses;
   readonly clusterView: ClusterView;
+  readonly appliedFiles: AppliedFileIndex;
+  /** The object or field that the picture, the tree and the editor mark together. */
+  readonly selection: { takeFromView(object: string): void; showField(wish: FieldWish): Promise<void> };
   readonly documents: ObjectDocuments;
   readonly liveFiles: LiveFiles;
   readonly diffs: DiffDocuments;

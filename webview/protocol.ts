@@ -1,5 +1,4 @@
 // The messages between the cluster view and the extension, and the format in which both show the clock.
-import type { BuildPart } from '../lab-cluster/pictures/architecture/subjects/construction-types.ts';
 import type {
   Analogy,
   Episode,
@@ -13,56 +12,15 @@ import type { DiagramDelta } from '../lab-cluster/pictures/diagram-delta.ts';
 import type { Diagram, Traffic } from '../lab-cluster/pictures/diagram-types.ts';
 import type { Film } from '../lab-cluster/pictures/film/film-types.ts';
 import type { PartKind } from '../lab-cluster/pictures/flow-types.ts';
-import type { Cursor, LabMethods, LabState, ServicePort } from '../lab-cluster/host/protocol.ts';
-import type { BoxAddress, ManifestPlace } from '../lab-cluster/pictures/inside/box-types.ts';
+import type { Cursor, LabState, ServicePort } from '../lab-cluster/host/protocol.ts';
+import type { BoxAddress } from '../lab-cluster/pictures/inside/box-types.ts';
 import type { Remedy } from '../lab-cluster/base/text/remedy.ts';
-import type { Entrance } from '../lab-cluster/pictures/request/entrance-types.ts';
 import type { KnownRoute, ProjectResult } from '../lab-cluster/pictures/result-types.ts';
 import type { ActionCommand } from '../lab-cluster/base/text/object-actions.ts';
-import type { ChangedField, EditQuestion } from '../lab-cluster/pictures/inside/what-if/change-types.ts';
+import type { EditQuestion } from '../lab-cluster/pictures/inside/what-if/change-types.ts';
 
 /** What the extension does with the changed field of a What if. `find` only asks for the name of its file. */
 export type FileOperation = 'find' | 'write' | 'copy';
-
-/** Methods of the lab that the view may call. The extension passes the calls on. */
-export type ViewMethod =
-  | 'pause'
-  | 'resume'
-  | 'step'
-  | 'speed'
-  | 'skip'
-  | 'rewind'
-  | 'fork'
-  | 'restore'
-  | 'addBookmark'
-  | 'changeBookmark'
-  | 'goToBookmark'
-  | 'follow'
-  | 'followApplication'
-  | 'application'
-  | 'actions'
-  | 'episodes'
-  | 'episode'
-  | 'requests'
-  | 'flow'
-  | 'flows'
-  | 'explain'
-  | 'box'
-  | 'cardAction'
-  | 'whatIfFields'
-  | 'beginWhatIf'
-  | 'beginWhatIfEdit'
-  | 'continueWhatIf'
-  | 'cancelWhatIf'
-  | 'packet'
-  | 'failedRequest'
-  | 'trafficFilm'
-  | 'filmedRequest'
-  | 'etcdKeys'
-  | 'activity'
-  | 'timeline'
-  | 'kill'
-  | 'restart';
 
 /** The file that an object was applied from. */
 export interface Source {
@@ -114,6 +72,8 @@ export interface FolderResult {
   readonly isOutdated: boolean;
   /** One of its workloads is no longer in the cluster. */
   readonly isDeleted?: boolean;
+  /** The user has changed the cluster since the Apply. */
+  readonly isOvertaken?: boolean;
 }
 
 export type ResultState =
@@ -231,134 +191,118 @@ export interface LessonStrip {
   readonly isPageVisible?: boolean;
 }
 
-/** From the view to the extension. */
-export type FromView =
-  | { readonly type: 'ready' }
-  | { readonly type: 'synced' }
-  /** Width of the whole window, which the extension cannot read. It decides how many columns have room. */
-  | { readonly type: 'window'; readonly widthPx: number }
-  | {
-      readonly type: 'call';
-      readonly id: number;
-      readonly method: ViewMethod;
-      readonly params: LabMethods[ViewMethod]['params'];
-    }
-  /** Asks for the script that draws open boxes. It is answered like a call. */
-  | { readonly type: 'readBoxScript'; readonly id: number }
-  /** Asks for the file and line of a field, as `api.yaml:34`. It is answered like a call. */
-  | { readonly type: 'findLine'; readonly id: number; readonly place: ManifestPlace }
-  | {
-      readonly type: 'changeFile';
-      readonly id: number;
-      readonly changes: readonly ChangedField[];
-      readonly operation: FileOperation;
-    }
-  /** Actions that only the editor can do. `object` is `plural/namespace/name`. */
-  | { readonly type: 'openYaml'; readonly object: string; readonly timeUs?: number }
-  /** Runs a command of the extension on an object. */
-  | { readonly type: 'enter'; readonly object: string; readonly command: ObjectCommand; readonly entrance?: Entrance }
-  | { readonly type: 'remedy'; readonly remedy: Remedy }
-  | { readonly type: 'resultAction'; readonly action: ResultAction }
-  | { readonly type: 'filmWish'; readonly wish: FilmWish }
-  /** Repeats the rejected Apply. */
-  | { readonly type: 'applyAgain' }
-  /** Opens the line of a rejected Apply. Without one, it shows the output. */
-  | { readonly type: 'openRejected' }
-  | { readonly type: 'applyFault'; readonly wish: FaultWish }
-  | { readonly type: 'repairFault' | 'showFaultReport'; readonly id: number | 'all' }
-  /** Opens the file that the object was applied from, at its line. */
-  | { readonly type: 'openSource'; readonly object: string; readonly file?: string; readonly line: number }
-  | { readonly type: 'copy'; readonly text: string }
-  | { readonly type: 'analogy'; readonly analogy: Analogy }
-  | { readonly type: 'openLesson' }
-  | { readonly type: 'openManual'; readonly place: string }
-  | { readonly type: 'showBookmarks' }
-  | { readonly type: 'answerLesson'; readonly choice: number }
-  | { readonly type: 'applyPreview' | 'closePreview' }
-  /** Opens a file of the preview. */
-  | { readonly type: 'openFile'; readonly file: string; readonly line: number }
-  | { readonly type: 'savePicture'; readonly pictures: readonly SavedPicture[] }
-  /** The user selected an object in a picture. */
-  | { readonly type: 'selected'; readonly object: string }
-  | { readonly type: 'boxShown'; readonly address: BoxAddress | undefined }
-  /** Shows the line of a part of the open box. */
-  | { readonly type: 'showField'; readonly place: ManifestPlace; readonly purpose: 'look' | 'edit' }
-  | { readonly type: 'describeImage'; readonly image: string }
-  /** Adds the first missing part of a cluster under construction. */
-  | { readonly type: 'addPart'; readonly part: BuildPart }
-  /** A replay has begun or ended. Its instants are none that the user has chosen. */
-  | { readonly type: 'replay'; readonly isPlaying: boolean }
-  | { readonly type: 'startCluster' }
-  | { readonly type: 'openSample' }
-  /** Applies the file or the folder of the last `firstStep`. */
-  | { readonly type: 'applyFirst' };
+/** What the extension knows, and the page only reads. A page gets all of it when it loads, and then each change. */
+export interface StoredEditorState extends EmptyState {
+  /** All objects whose file is known. */
+  readonly sources: readonly Source[];
+  readonly faultyLines: FaultyLines;
+  /** Where Services are on the user's computer. */
+  readonly localPorts: readonly ServicePort[];
+  /** Whether a port of this computer can be forwarded. */
+  readonly hasPorts: boolean;
+  readonly analogy: Analogy;
+  readonly lesson: LessonStrip | undefined;
+  readonly rejection: RejectedApply | undefined;
+  readonly repaired: RepairedFault | undefined;
+  readonly result: FolderResult | undefined;
+  /** What Open has last shown in place of a page. */
+  readonly known: KnownPage | undefined;
+  /** The sentence while Open waits for pods. */
+  readonly waitingToOpen: string | undefined;
+  /** The film of the newest check. */
+  readonly film: ShownFilm | undefined;
+}
 
-/** From the extension to the view. */
-export type ToView =
+/** The page stores the fields above, and turns these two into levels. */
+export interface EditorState extends StoredEditorState {
+  readonly preview: Preview | undefined;
+  /** The window is arranged for the film of the check. */
+  readonly isFilmOpen: boolean;
+}
+
+export const firstEditorState: StoredEditorState = {
+  firstStep: { kind: 'openSample' },
+  isClusterExpected: false,
+  sources: [],
+  faultyLines: {},
+  localPorts: [],
+  hasPorts: true,
+  analogy: 'plain',
+  lesson: undefined,
+  rejection: undefined,
+  repaired: undefined,
+  result: undefined,
+  known: undefined,
+  waitingToOpen: undefined,
+  film: undefined,
+};
+
+export interface StatePatch {
+  readonly type: 'editorState';
+  readonly patch: Partial<EditorState>;
+  /** The fields that have become undefined. A message is JSON, so `patch` can't say that. */
+  readonly cleared?: readonly (keyof EditorState)[];
+}
+
+export function changesOf({ patch, cleared = [] }: StatePatch): Partial<EditorState> {
+  return { ...Object.fromEntries(cleared.map((field) => [field, undefined])), ...patch };
+}
+
+/** The cluster sends these by itself, at its own pace. */
+export type Feed =
   /** The state of the lab, or null while there is no cluster. */
   | { readonly type: 'state'; readonly state: LabState | null }
   | { readonly type: 'picture'; readonly delta: PictureDelta; readonly cursor: Cursor }
   | { readonly type: 'application'; readonly delta: DiagramDelta; readonly traffic: Traffic; readonly cursor: Cursor }
-  /**
-   * The view answers with `synced` when it has drawn the earlier messages. Until then, the extension holds updates
-   * back.
-   */
-  | { readonly type: 'sync' }
-  /** All objects whose file is known. */
-  | { readonly type: 'sources'; readonly sources: readonly Source[] }
-  | { readonly type: 'rejection'; readonly rejection: RejectedApply | undefined }
-  | { readonly type: 'folderResult'; readonly result: FolderResult | undefined }
-  | { readonly type: 'showResult' | 'showFilm' }
-  | { readonly type: 'film'; readonly film: ShownFilm | undefined }
-  /** The request that comes next was chosen in the film, so Back leads there. */
+  /** The user has sent a request from a shell or from this computer. */
+  | { readonly type: 'packetSeen'; readonly walk: PacketWalk };
+
+/** Where the view should go, after a command or a click outside it. */
+export type Navigation =
+  /** Shows what an action has done. It's replayed if the user has asked for that, or if it's their first. */
+  | {
+      readonly type: 'showEpisode';
+      readonly episode: Pick<Episode, 'root' | 'title'>;
+      readonly isFirst?: true;
+      readonly isAsked?: true;
+    }
+  /** The user has applied a fault. The view shows the present, with the forecast. */
+  | { readonly type: 'showFault' }
+  /** Shows the present in a tab. */
+  | { readonly type: 'showApplication' | 'showArchitecture' }
+  /** Ends a replay. */
+  | { readonly type: 'showLive' }
+  /** Shows the cluster as it was at an instant, and selects the object there. */
+  | { readonly type: 'showPast'; readonly timeUs: number; readonly object?: string }
+  /** Opens the replay that has this span, at its step. */
+  | { readonly type: 'showStep'; readonly span: SpanId }
+  | { readonly type: 'showResult' | 'showKnown' | 'showFilm' }
+  /** The request on screen was chosen in the film, so Back leads there. */
   | { readonly type: 'followsFilm' }
-  /** The sentence while Open waits for pods. */
-  | { readonly type: 'waitingToOpen'; readonly text: string | undefined }
-  /** `known` gives it to a page that has loaded again, without showing it. */
-  | { readonly type: 'showKnown' | 'known'; readonly known: KnownPage }
-  | { readonly type: 'faultyLines'; readonly lines: FaultyLines }
-  /** Without a preview, the view shows the cluster again. */
-  | { readonly type: 'preview'; readonly preview: Preview | undefined }
-  /** The view answers with `savePicture`. */
-  | { readonly type: 'askPicture' }
+  /** Opens a box at the moment on screen. A text names an object or a component. */
+  | { readonly type: 'showBox'; readonly box: BoxAddress | string }
+  | { readonly type: 'tryEdit'; readonly question: EditQuestion }
+  | { readonly type: 'showRequests'; readonly search: string }
+  | { readonly type: 'showPacket'; readonly walk: PacketWalk }
+  | { readonly type: 'select'; readonly object: string; readonly isExplained?: true; readonly explanation: Explanation }
   /**
    * Marks an object that the user selected in the tree or the editor. A view that shows the past or a request stays as
    * it is.
    */
   | { readonly type: 'highlight'; readonly object: string; readonly isCursor?: true }
-  /** The ports of Services that this computer reaches. */
-  | { readonly type: 'services'; readonly ports: readonly ServicePort[] }
-  | { readonly type: 'emptyState'; readonly state: EmptyState }
-  /** The extension runs in a browser. */
-  | { readonly type: 'noPorts' }
-  | { readonly type: 'analogy'; readonly analogy: Analogy }
-  | { readonly type: 'lesson'; readonly strip: LessonStrip | undefined }
-  /** Shows a step of a lesson's explanation in its trace. */
-  | { readonly type: 'showStep'; readonly span: SpanId }
-  /** Shows the cluster as it was at an instant, and selects the object there. */
-  | { readonly type: 'showPast'; readonly timeUs: number; readonly object?: string }
-  /** Opens a box at the moment on screen. A text names an object or a component. */
-  | { readonly type: 'tryEdit'; readonly question: EditQuestion }
-  | { readonly type: 'showBox'; readonly box: BoxAddress | string }
-  /** Shows the present in the tab Application. */
-  | { readonly type: 'showApplication' | 'showArchitecture' }
-  /** The learner has continued the lesson. */
-  | { readonly type: 'showLive' }
-  /** The user has applied a fault. The view shows the present, with the forecast. */
-  | { readonly type: 'showFault' }
-  | { readonly type: 'repaired'; readonly repair: RepairedFault }
-  | { readonly type: 'result'; readonly id: number; readonly result: unknown }
-  | { readonly type: 'error'; readonly id: number; readonly error: string }
-  /** The extension asks the view to show a request, an object or a packet, after a command or a click in the editor. */
-  | { readonly type: 'showEpisode'; readonly episode: Episode; readonly isFirst?: true; readonly isAsked?: true }
-  | { readonly type: 'select'; readonly object: string; readonly isExplained?: true; readonly explanation: Explanation }
-  | { readonly type: 'showRequests'; readonly search: string }
-  | { readonly type: 'showPacket'; readonly walk: PacketWalk }
-  /**
-   * The user has sent a request from a shell or from this computer. The view shows its path unless it shows something
-   * else.
-   */
-  | { readonly type: 'packetSeen'; readonly walk: PacketWalk };
+  /** The view answers by calling `savePicture`. */
+  | { readonly type: 'askPicture' };
+
+/** A call of the `ExtensionApi`, or its answer. Only extension-api.ts reads the frame. */
+export interface RpcMessage {
+  readonly type: 'rpc';
+  readonly frame: unknown;
+}
+
+/** The page answers `sync` with `synced` when it has drawn the earlier messages. Until then, the feeds wait. */
+export type ToView = StatePatch | Feed | Navigation | RpcMessage | { readonly type: 'sync' };
+
+export type FromView = RpcMessage | { readonly type: 'ready' | 'synced' };
 
 /** `00:04:26`; with `precise`, `00:04:26.667`. */
 export function clockText(timeUs: number, precise = false): string {

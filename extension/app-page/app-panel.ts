@@ -121,7 +121,7 @@ class AppPanel {
       case 'showPath':
         return this.#app.clusterView.showPacket(message.walk);
       case 'showField':
-        return this.#app.clusterView.showField(message);
+        return this.#app.selection.showField(message);
       case 'repair':
         return vscode.commands.executeCommand('kubelab.repair', message.remedy);
       case 'openInBrowser':

@@ -22,7 +22,7 @@ const newest = new WeakMap<App, object>();
 export async function openEntrance(app: App, entrance: Entrance): Promise<void> {
   // In a lesson, the page that fails too early is part of what it teaches.
   if (isLearning(app)) return showEntrance(app, entrance);
-  const { lab, clusterView } = app;
+  const { lab, clusterView, appliedFiles } = app;
   const click = {};
   newest.set(app, click);
   const ending = lab.onOtherHistory(() => newest.get(app) === click && newest.delete(app));
@@ -35,7 +35,7 @@ export async function openEntrance(app: App, entrance: Entrance): Promise<void> 
   if (known === undefined) return showEntrance(app, entrance);
   const { route, walk } = known;
   const linesOf = (facts: readonly KnownFact[]) =>
-    Promise.all(facts.map(({ field }) => clusterView.places.lineOf(field)));
+    Promise.all(facts.map(({ field }) => appliedFiles.places.lineOf(field)));
   const lines = { hops: await linesOf(route.hops), databases: await linesOf(route.databases) };
   clusterView.results.showKnown({
     title: entrance.request.host ?? entrance.object.replace(/^.*\//, ''),

@@ -2,13 +2,15 @@
 // shared selection.
 import { expect, test } from 'vitest';
 import type { Problem } from '../../lab-cluster/pictures/diagram-types.ts';
-import type { FromView, ToView } from '../../webview/protocol.ts';
+import type { ToView } from '../../webview/protocol.ts';
 import { configMapText, deploymentText, together } from '../test/manifests.ts';
 import type { Panel } from '../test/stand-in/panels.ts';
 import { hides } from '../test/stand-in/secrets.ts';
 import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { Selection, TextEditorSelectionChangeKind } from '../test/stand-in/values.ts';
+import { callFromPage, stateIn } from '../test/stand-in/cluster-page.ts';
+import type { PageCall } from '../../webview/testing/page-calls.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
 
@@ -21,8 +23,8 @@ function panelOf(user: User): Panel {
   return panel;
 }
 
-async function sends(user: User, message: FromView): Promise<void> {
-  await user.does(`the page sends ${JSON.stringify(message)}`, () => panelOf(user).fromPage.fire(message));
+async function sends(user: User, message: PageCall): Promise<void> {
+  await user.does(`the page sends ${JSON.stringify(message)}`, () => callFromPage(user, message));
 }
 
 function problemText(problem: Problem | string): string {
@@ -37,9 +39,9 @@ async function seesPicture(user: User): Promise<void> {
     message.type === 'application' && message.delta.problems ? [message.delta.problems] : [],
   );
   if (problems.length > 0) return user.sees('problems of the cluster', ...(problems.at(-1) ?? []).map(problemText));
-  const last = messages.findLast((message) => message.type === 'preview');
-  if (last?.preview === undefined) return user.sees('preview', last === undefined ? 'no message' : 'closed');
-  const { title, files, objectCount, notice, diagram } = last.preview;
+  const state = stateIn(messages);
+  if (state.preview === undefined) return user.sees('preview', 'preview' in state ? 'closed' : 'no message');
+  const { title, files, objectCount, notice, diagram } = state.preview;
   const cards = diagram.cards.map(({ key, presence, workload }) => [
     key,
     presence,
@@ -83,11 +85,11 @@ scenario(
     await seesPicture(user);
     user.sees('requests', ...(await user.call('episodes', { limit: 1 })).map(({ title }) => title));
     await user.call('skip', { ms: 20_000 });
-    await sends(user, { type: 'call', id: 1, method: 'followApplication', params: { on: true } });
+    await sends(user, { type: 'call', method: 'followApplication', params: { on: true } });
     await seesPicture(user);
     await user.replaces('kind:', '# The entrance\nkind:');
     await seesPicture(user);
-    await sends(user, { type: 'call', id: 2, method: 'followApplication', params: { on: false } });
+    await sends(user, { type: 'call', method: 'followApplication', params: { on: false } });
     await user.replaces('app: wbe', 'app: web');
     await user.writes('app/web.yaml', deploymentText('web', 3));
     await user.quietly(() => seesPicture(user));
@@ -165,14 +167,14 @@ scenario(
     await user.opens('web.yaml');
     await movesCursor('replicas', 'Mouse');
     await user.does('opens the view', () => user.app.clusterView.show(true));
-    await sends(user, { type: 'selected', object: 'services/default/web' });
+    await sends(user, { type: 'noteSelection', object: 'services/default/web' });
     await user.showsTree('explorer');
-    await sends(user, { type: 'selected', object: 'services/default/web' });
+    await sends(user, { type: 'noteSelection', object: 'services/default/web' });
     const { items } = (await user.get('/api/v1/namespaces/default/pods')) as {
       items: { metadata: { name: string } }[];
     };
-    await sends(user, { type: 'selected', object: `pods/default/${items[0]?.metadata.name}` });
-    await sends(user, { type: 'selected', object: 'services/default/missing' });
+    await sends(user, { type: 'noteSelection', object: `pods/default/${items[0]?.metadata.name}` });
+    await sends(user, { type: 'noteSelection', object: 'services/default/missing' });
     const tree = user.tree('explorer');
     await user.does('selects the row of the Service', () => tree.select('object::services/default/web'));
     await movesCursor('replicas', 'Keyboard');

@@ -10,7 +10,7 @@ import type { Subscription } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import { throttle } from '../lab/throttle.ts';
 import { showError, showWarning } from '../notifications.ts';
-import type { PreviewOwner } from './cluster-view.ts';
+import type { PreviewOwner } from './preview-slot.ts';
 import { showLine } from '../window/show-line.ts';
 
 /** What a preview shows. */
@@ -76,7 +76,7 @@ export class ApplicationPreview implements PreviewOwner {
     if (this.#isApplying) return;
     this.#isApplying = true;
     try {
-      if (await this.#previewed.apply(this.#looks ?? [])) this.#app.clusterView.endPreview(this);
+      if (await this.#previewed.apply(this.#looks ?? [])) this.#app.clusterView.previews.end(this);
     } catch (error) {
       void showError(`Apply: ${textOf(error)}`);
     } finally {
@@ -102,7 +102,7 @@ export class ApplicationPreview implements PreviewOwner {
       if (answer === null) return warnings.sendAgain();
       this.#uris = new Map(Object.entries(answer.uris));
       this.#looks = looksIn(answer.preview.diagram);
-      clusterView.showPreview(this, answer.preview);
+      clusterView.previews.show(this, answer.preview);
     } catch (error) {
       // The next edit tries again.
       if (textOf(error) !== this.#lastError) void showError(`The preview could not be drawn: ${textOf(error)}`);

@@ -1,10 +1,12 @@
 // Tests the extension's side of the cluster view: what it sends to the page, and what it does for the page.
 import { expect } from 'vitest';
-import type { FromView, ToView } from '../../webview/protocol.ts';
+import type { ToView } from '../../webview/protocol.ts';
 import { configMapText, deploymentText, together } from '../test/manifests.ts';
 import type { Panel } from '../test/stand-in/panels.ts';
 import { scenariosIn } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
+import { callFromPage } from '../test/stand-in/cluster-page.ts';
+import { answerIn, type PageCall } from '../../webview/testing/page-calls.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
 
@@ -18,10 +20,14 @@ function panelOf(user: User): Panel {
 function seesMessages(user: User): void {
   const textOf = (message: ToView): string => {
     if (message.type === 'state') return `state ${message.state?.phase}`;
-    if (message.type === 'result')
-      return `result ${message.id}: ${Object.keys(message.result ?? {})
-        .slice(0, 2)
-        .join(' ')}`;
+    if (message.type === 'rpc') {
+      const { result, error } = answerIn(message);
+      return error === undefined
+        ? `answer: ${Object.keys(result ?? {})
+            .slice(0, 2)
+            .join(' ')}`
+        : `error: ${error}`;
+    }
     if (message.type === 'showEpisode' && message.isFirst) return 'showEpisode, the first of this profile';
     return ['picture', 'showEpisode'].includes(message.type) ? message.type : JSON.stringify(message);
   };
@@ -30,9 +36,9 @@ function seesMessages(user: User): void {
 
 async function sends(
   user: User,
-  message: FromView | { readonly type: string; readonly [field: string]: unknown },
+  message: PageCall | { readonly type: string; readonly [field: string]: unknown },
 ): Promise<void> {
-  await user.does(`the page sends ${JSON.stringify(message)}`, () => panelOf(user).fromPage.fire(message));
+  await user.does(`the page sends ${JSON.stringify(message)}`, () => callFromPage(user, message as PageCall));
 }
 
 scenario(
@@ -48,14 +54,15 @@ scenario(
     expect(webview.html).toMatch(/<title>Cluster view<\/title>[^]*<script nonce="[\w-]{36}">clusterView\(\)<\/script>/);
     user.sees('panel', webview.options, Object.values(iconPath as object).map(String));
     seesMessages(user);
-    await sends(user, { type: 'call', id: 1, method: 'pause', params: null });
-    await sends(user, { type: 'call', id: 2, method: 'api', params: { method: 'GET', path: '/api' } });
+    await sends(user, { type: 'call', method: 'pause', params: null });
+    await sends(user, { type: 'call', method: 'api', params: { method: 'GET', path: '/api' } });
     await sends(user, { type: 'openYaml', object: 'pods/default/web', timeUs: 5 });
     await sends(user, { type: 'fromTheFuture' });
+    await sends(user, { type: 'constructor' });
     await sends(user, { type: 'copy', text: 'kubectl get pods' });
-    await sends(user, { type: 'analogy', analogy: 'port' });
+    await sends(user, { type: 'setAnalogy', analogy: 'port' });
     user.window.changeSetting('kubelab.analogy', 'office', 'workspace');
-    await sends(user, { type: 'analogy', analogy: 'contractor' });
+    await sends(user, { type: 'setAnalogy', analogy: 'contractor' });
     seesMessages(user);
     user.window.changeSetting('kubelab.seed', 2);
     seesMessages(user);
@@ -83,7 +90,7 @@ scenario(
     await user.runs('applySelection');
     seesMessages(user);
     await user.runs('applyFile');
-    await sends(user, { type: 'call', id: 1, method: 'follow', params: { on: true } });
+    await sends(user, { type: 'call', method: 'follow', params: { on: true } });
     seesMessages(user);
     const timeUs = user.app.lab.state?.timeUs ?? 0;
     await user.has(configMapText('paint', 'blue'), 1);
@@ -103,13 +110,13 @@ scenario(
     await sends(user, { type: 'repairFault', id: 'all' });
     await sends(user, { type: 'showFaultReport', id: 1 });
     user.answers('Inject Fault');
-    await sends(user, { type: 'call', id: 2, method: 'kill', params: { process: 'kube-scheduler' } });
-    await sends(user, { type: 'call', id: 3, method: 'restart', params: { process: 'kube-scheduler' } });
-    await sends(user, { type: 'call', id: 4, method: 'kill', params: null });
+    await sends(user, { type: 'call', method: 'kill', params: { process: 'kube-scheduler' } });
+    await sends(user, { type: 'call', method: 'restart', params: { process: 'kube-scheduler' } });
+    await sends(user, { type: 'call', method: 'kill', params: null });
     seesMessages(user);
-    await sends(user, { type: 'call', id: 5, method: 'follow', params: { on: true, cursor: { at: 'past', timeUs } } });
+    await sends(user, { type: 'call', method: 'follow', params: { on: true, cursor: { at: 'past', timeUs } } });
     await user.waits(0.5);
-    expect(user.app.clusterView.showsPast).toBe(true);
+    expect(user.app.clusterView.shown.isPast).toBe(true);
     await user.does('returns to the present, as after a step of a lesson', () => user.app.clusterView.showLive());
     const tab = user.window.tabs.all.find(({ label }) => label === 'Cluster view');
     const { methods } = user.thread('The cluster');
@@ -121,7 +128,7 @@ scenario(
     await user.waits(0.5);
     // The warnings of the open file follow the cluster's heartbeats.
     const ofView = methods.filter((method) => method !== 'objectsAround');
-    expect([ofView, user.app.clusterView.showsPast]).toEqual([['follow', 'followApplication'], false]);
+    expect([ofView, user.app.clusterView.shown.isPast]).toEqual([['follow', 'followApplication'], false]);
     await user.does('returns to the present once more', () => user.app.clusterView.showLive());
     await user.runs('explain', 'node:node-1');
   },

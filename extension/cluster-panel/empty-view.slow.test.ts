@@ -1,15 +1,13 @@
 // Tests what the editor offers in an empty cluster view.
 import { expect, test } from 'vitest';
-import type { ToView } from '../../webview/protocol.ts';
 import { configMapText } from '../test/manifests.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
-import { clusterViewType } from '../window/registry.ts';
+import { callFromPage, stateInPage } from '../test/stand-in/cluster-page.ts';
 
 async function offered(user: User): Promise<unknown> {
   await user.waits(2);
-  const received = (user.window.panels.find(clusterViewType)?.received ?? []) as ToView[];
-  return received.findLast((message) => message.type === 'emptyState')?.state.firstStep;
+  return stateInPage(user).firstStep;
 }
 
 test('it offers the sample until that is open, and then its button applies the sample', () =>
@@ -18,9 +16,7 @@ test('it offers the sample until that is open, and then its button applies the s
     expect(await offered(user)).toEqual({ kind: 'openSample' });
     await user.runs('openSample');
     expect(await offered(user)).toEqual({ kind: 'applyFile', name: 'Untitled-1' });
-    await user.does('clicks the button', () =>
-      user.window.panels.find(clusterViewType)?.fromPage.fire({ type: 'applyFirst' }),
-    );
+    await user.does('clicks the button', () => callFromPage(user, { type: 'applyFirst' }));
     await user.waits(2);
     expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ kind: 'Deployment' });
   }));

@@ -13,7 +13,6 @@ export class EmptyView implements vscode.Disposable {
   #switches = 0;
   /** It exists while the view is on screen. */
   #following: vscode.Disposable | undefined;
-  #posted = '';
 
   constructor(manifests: Manifests, post: (state: EmptyState) => void) {
     this.#manifests = manifests;
@@ -56,7 +55,6 @@ export class EmptyView implements vscode.Disposable {
   dispose(): void {
     this.#following?.dispose();
     this.#following = undefined;
-    this.#posted = '';
   }
 
   get #document(): vscode.TextDocument | undefined {
@@ -78,8 +76,6 @@ export class EmptyView implements vscode.Disposable {
 
   #update(): void {
     if (this.#following === undefined) return;
-    const state = { firstStep: this.#step, isClusterExpected: this.#switches > 0 };
-    if (JSON.stringify(state) !== this.#posted) this.#post(state);
-    this.#posted = JSON.stringify(state);
+    this.#post({ firstStep: this.#step, isClusterExpected: this.#switches > 0 });
   }
 }

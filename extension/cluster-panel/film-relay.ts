@@ -1,21 +1,22 @@
 // Passes the film of a check to the cluster view's page, and knows whether it should have the whole window.
-import type { FilmWish, ShownFilm, ToView } from '../../webview/protocol.ts';
+import type { FilmWish, Navigation, ShownFilm } from '../../webview/protocol.ts';
 import { Emitter } from '../lab/emitter.ts';
+import type { SharedState } from './shared-state.ts';
 
 interface Page {
-  /** Reaches the page only if it is listening. */
-  post(message: ToView): void;
+  /** Reaches the page only if it's loaded. */
+  post(navigation: Navigation): void;
   /** Also opens the view, and waits for its page. */
-  deliver(message: ToView): void;
+  go(navigation: Navigation): void;
 }
 
 type Content = Pick<ShownFilm, 'film' | 'state'>;
 
 export class FilmRelay {
+  readonly #state: SharedState;
   readonly #page: Page;
   readonly #wishes = new Emitter<FilmWish>();
   readonly #sizes = new Emitter<boolean>();
-  #shown: ShownFilm | undefined;
   #place: 'hidden' | 'small' | 'large' = 'hidden';
   #starts = 0;
 
@@ -23,7 +24,8 @@ export class FilmRelay {
   /** Fires with true when the film begins to play, and with false when the learner needs the other areas again. */
   readonly onLarge = this.#sizes.event;
 
-  constructor(page: Page) {
+  constructor(state: SharedState, page: Page) {
+    this.#state = state;
     this.#page = page;
   }
 
@@ -51,35 +53,33 @@ export class FilmRelay {
     this.#page.post({ type: 'followsFilm' });
   }
 
-  /** Call this when the page has loaded. It loads again whenever another tab has covered it. */
-  postAgain(): void {
-    if (this.#shown !== undefined) this.#page.post({ type: 'film', film: this.#shown });
-    if (this.#place !== 'hidden') this.#page.post({ type: 'showFilm' });
-  }
-
   take(wish: FilmWish): void {
     if (this.#shown === undefined) return;
     if (wish.do === 'resume') return this.#resume();
     // A page that loads again must not play the film once more.
-    if (wish.do === 'result') this.#shown = { ...this.#shown, firstAct: 'end' };
+    if (wish.do === 'result') this.#note({ ...this.#shown, firstAct: 'end' });
     this.#moveTo(wish.do === 'leave' || wish.do === 'edit' ? 'hidden' : 'small');
     this.#wishes.fire(wish);
   }
 
+  get #shown(): ShownFilm | undefined {
+    return this.#state.current.film;
+  }
+
   #resume(): void {
     this.#moveTo('large');
-    this.#page.deliver({ type: 'showFilm' });
+    this.#page.go({ type: 'showFilm' });
   }
 
   #note(film: ShownFilm | undefined): void {
-    this.#shown = film;
-    this.#page.post({ type: 'film', film });
+    this.#state.set({ film });
   }
 
   #moveTo(place: 'hidden' | 'small' | 'large'): void {
     // The learner may have brought back the other areas meanwhile, so each start asks for the room again.
     const isNews = place === 'large' || this.#place === 'large';
     this.#place = place;
+    this.#state.set({ isFilmOpen: this.isShown });
     if (isNews) this.#sizes.fire(place === 'large');
   }
 }

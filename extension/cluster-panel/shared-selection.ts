@@ -6,12 +6,11 @@ import { manifestFiles } from '../editor/manifests.ts';
 import { keyText, ownersOf } from '../kube/owners.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import type { Explorer } from '../explorer/explorer.ts';
-import type { FromView } from '../../webview/protocol.ts';
-import { textOf } from '../lab/errors.ts';
-import { showError } from '../notifications.ts';
+import type { FieldWish } from '../../webview/extension-api.ts';
 
 export class SharedSelection implements vscode.Disposable {
   readonly #app: App;
+  readonly #explorer: Explorer;
   readonly #subscriptions: vscode.Disposable;
   /** It exists while a manifest is marked. */
   #mark: vscode.TextEditorDecorationType | undefined;
@@ -20,18 +19,9 @@ export class SharedSelection implements vscode.Disposable {
 
   constructor(app: App, explorer: Explorer) {
     this.#app = app;
+    this.#explorer = explorer;
     const { clusterView } = app;
     this.#subscriptions = vscode.Disposable.from(
-      clusterView.onSelected((object) => {
-        const ref = parseRef(object);
-        if (ref !== undefined) explorer.reveal(ref);
-        this.#markManifest(ref);
-      }),
-      clusterView.onBoxWish((wish) => void this.#followBox(wish).catch((error: unknown) => showError(textOf(error)))),
-      clusterView.onFileWish(({ changes, operation, answer }) => {
-        const done = import('../inside/change-file.ts').then(({ changeFile }) => changeFile(app, changes, operation));
-        done.then(answer, (error: unknown) => answer(operation === 'find' ? '' : textOf(error)));
-      }),
       explorer.onSelected((ref) => {
         this.#markManifest(undefined);
         clusterView.highlight(refText(ref));
@@ -45,10 +35,15 @@ export class SharedSelection implements vscode.Disposable {
     this.#subscriptions.dispose();
   }
 
-  async #followBox(wish: Extract<FromView, { type: 'showField' | 'describeImage' | 'addPart' }>): Promise<void> {
-    if (wish.type === 'addPart') return (await import('../inside/add-part.ts')).addPart(this.#app, wish.part);
-    if (wish.type === 'describeImage')
-      return (await import('../inside/describe-image.ts')).describeImage(this.#app, wish.image);
+  /** The user has selected an object in a picture. */
+  takeFromView(object: string): void {
+    const ref = parseRef(object);
+    if (ref !== undefined) this.#explorer.reveal(ref);
+    this.#markManifest(ref);
+  }
+
+  /** Shows and marks the line of a field. */
+  async showField(wish: FieldWish): Promise<void> {
     const shown = await (await import('../inside/show-field.ts')).showField(this.#app, wish);
     this.#markManifest(undefined);
     shown?.editor.setDecorations((this.#mark = createMark()), [shown.range]);

@@ -33,7 +33,7 @@ test('a busy view gets nothing until it confirms, and then only the newest state
 });
 
 test.each<[string, ToView]>([
-  ['an answer', { type: 'result', id: 1, result: null }],
+  ['an answer', { type: 'rpc', frame: null }],
   ['the end of the cluster', { type: 'state', state: null }],
   ['a rewind', state(2, 2)],
 ])('%s reaches a busy view at once, after the earlier updates', (_, message) => {

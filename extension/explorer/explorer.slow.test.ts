@@ -12,6 +12,7 @@ import {
 import { finish } from '../test/stand-in/clock.ts';
 import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
+import { callFromPage } from '../test/stand-in/cluster-page.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
 
@@ -118,9 +119,8 @@ scenario(
     );
     await hovers(user, 'default', 'web', '…', '…');
     await user.runs('lookAt', { timeUs: 3_000_000 });
-    user.window.panels.find('kubelab.cluster')?.fromPage.fire({
+    callFromPage(user, {
       type: 'call',
-      id: 1,
       method: 'follow',
       params: { on: true, cursor: { at: 'past', timeUs: 3_000_000 } },
     });

@@ -46,7 +46,7 @@ const colors = {
  * Says whether the cluster view shows the past. The explorer always shows the present, and then says so in its title.
  */
 export interface Picture {
-  onShowsPast(listener: (showsPast: boolean) => void): Subscription;
+  onPast(listener: (showsPast: boolean) => void): Subscription;
 }
 
 interface Sources {
@@ -121,7 +121,7 @@ export function createExplorer({
     addresses.onChange(() =>
       provider.refresh(new Set(store.list('services').map((service) => objectId(refOf('services', service))))),
     ),
-    picture.onShowsPast((showsPast) => {
+    picture.onPast((showsPast) => {
       // The title changes without moving any row. The view often switches between past and present while it follows a
       // request.
       view.title = showsPast ? `${title} (now)` : title;

@@ -19,7 +19,7 @@ export async function showReport(app: App, id: number): Promise<void> {
 
 export async function announceRepair(app: App, id: number, text: string): Promise<void> {
   const [action] = await app.lab.call('episodes', { limit: 1 });
-  if (action !== undefined) app.clusterView.noteRepair({ id, text, root: action.root });
+  if (action !== undefined) app.clusterView.state.set({ repaired: { id, text, root: action.root } });
   if (app.clusterView.isVisible) vscode.window.setStatusBarMessage(`$(tools) ${text}`, 8000);
   else void showInformation(text, 'Show What Happened').then((picked) => picked && showReport(app, id));
 }

@@ -3,7 +3,6 @@ import { expect, test, vi } from 'vitest';
 import { auditBox } from '../../lab-cluster/pictures/inside/kit/testing.ts';
 import { paintBox } from '../../lab-cluster/pictures/inside/paint-box.ts';
 import { tableMeasure } from '../../lab-cluster/pictures/table-measure.ts';
-import type { FromView } from '../../webview/protocol.ts';
 import { readUserImages } from '../lab/user-images.ts';
 import { deploymentText } from '../test/manifests.ts';
 import { hides } from '../test/stand-in/secrets.ts';
@@ -11,9 +10,11 @@ import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { changeFile } from './change-file.ts';
 import { showField } from './show-field.ts';
+import { callFromPage, messagesToPage } from '../test/stand-in/cluster-page.ts';
+import { answerIn, type PageCall } from '../../webview/testing/page-calls.ts';
 
 const panelOf = (user: User) => user.window.panels.find('kubelab.cluster');
-const sends = (user: User, message: FromView) => user.does(message.type, () => panelOf(user)?.fromPage.fire(message));
+const sends = (user: User, message: PageCall) => user.does(message.type, () => callFromPage(user, message));
 
 test('a part shows its line in the file or the stored object, an image gets a draft, and a link opens at its box', () =>
   withUser({ files: { 'web.yaml': deploymentText('web', 1) } }, async (user) => {
@@ -24,7 +25,6 @@ test('a part shows its line in the file or the stored object, an image gets a dr
     for (const name of ['web', 'other'])
       await user.does('selects a part', async () => {
         const shown = await showField(user.app, {
-          type: 'showField',
           purpose: 'look',
           place: { object: `deployments/default/${name}`, path },
         });
@@ -34,9 +34,13 @@ test('a part shows its line in the file or the stored object, an image gets a dr
 
     await user.runs('lookInside', { plural: 'nodes', name: 'node-1' });
     expect(panelOf(user)?.received).toContainEqual({ type: 'showBox', box: 'nodes/node-1' });
-    await sends(user, { type: 'readBoxScript', id: 7 });
+    await sends(user, { type: 'readBoxScript' });
     await vi.waitFor(() =>
-      expect(panelOf(user)?.received).toContainEqual({ type: 'result', id: 7, result: 'openBoxes()' }),
+      expect(
+        messagesToPage(user)
+          .filter((message) => message.type === 'rpc')
+          .map(answerIn),
+      ).toContainEqual({ result: 'openBoxes()' }),
     );
     await sends(user, { type: 'describeImage', image: 'example.com:5000/shop/api:1.2' });
     expect(await readUserImages()).toMatchObject({
@@ -45,7 +49,7 @@ test('a part shows its line in the file or the stored object, an image gets a dr
     });
 
     const box = { kind: 'node', name: 'node-1' } as const;
-    await sends(user, { type: 'boxShown', address: box });
+    await sends(user, { type: 'noteBox', address: box });
     await user.answers('Copy Link').runs('shareLink');
     await user.answers('Open Link').runs('openLink', /clipboard: (\S+)/.exec(user.transcript)?.[1]);
     expect(panelOf(user)?.received).toContainEqual({ type: 'showBox', box });
@@ -57,9 +61,7 @@ test('a field of an object that kubectl has applied is in the only open file tha
     const place = { object: 'deployments/default/web', path: ['spec', 'replicas'] };
     const shownWith = async (file: string): Promise<string> => {
       await user.opens(file);
-      const shown = await user.does('selects a field', () =>
-        showField(user.app, { type: 'showField', purpose: 'look', place }),
-      );
+      const shown = await user.does('selects a field', () => showField(user.app, { purpose: 'look', place }));
       return `${shown?.editor.document.uri.scheme} ${shown?.editor.document.getText(shown.range)}`;
     };
     expect(await shownWith('web.yaml')).toMatch(/^file .*replicas: 1/);

@@ -1,7 +1,7 @@
 // Shows the line of a manifest that a part of an open box comes from.
 import { parseRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { ManifestPlace } from '../../lab-cluster/pictures/inside/box-types.ts';
-import type { FromView } from '../../webview/protocol.ts';
+import type { FieldWish } from '../../webview/extension-api.ts';
 import type { App } from '../app.ts';
 import { manifestFiles } from '../editor/manifests.ts';
 import { refOfManifest } from '../kube/resources.ts';
@@ -15,10 +15,7 @@ interface ShownLine {
 }
 
 /** An object without a file shows its stored YAML. The focus moves only for an edit. */
-export async function showField(
-  app: App,
-  { place, purpose }: Extract<FromView, { type: 'showField' }>,
-): Promise<ShownLine | undefined> {
+export async function showField(app: App, { place, purpose }: FieldWish): Promise<ShownLine | undefined> {
   const ref = parseRef(place.object);
   if (ref === undefined) return undefined;
   const found = await findInFiles(app, place);
@@ -43,7 +40,7 @@ export async function showField(
 }
 
 export async function findInFiles(app: App, place: ManifestPlace): Promise<FieldInFile | undefined> {
-  const applied = await app.clusterView.places.find(place, 'locate').catch(() => undefined);
+  const applied = await app.appliedFiles.places.find(place, 'locate').catch(() => undefined);
   return applied ?? (await findInOpenFiles(app, place));
 }
 

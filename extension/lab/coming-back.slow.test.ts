@@ -34,7 +34,7 @@ test('"Back to my files" returns to the user’s cluster and layout, and the les
     const view = user.window.panels.find('kubelab.cluster');
     await presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1);
     expect(view?.isDisposed).toBe(false);
-    expect(user.app.clusterView.sourceOf('configmaps/default/own')).toBeUndefined();
+    expect(user.app.appliedFiles.sourceOf('configmaps/default/own')).toBeUndefined();
     await user.runs('skipTask');
     await user.types('kubectl create configmap learned');
     await user.closesTab('Kubelab');
@@ -44,7 +44,7 @@ test('"Back to my files" returns to the user’s cluster and layout, and the les
       '1 own.yaml',
       '2 Cluster view',
     ]);
-    expect(user.app.clusterView.sourceOf('configmaps/default/own')).toBeDefined();
+    expect(user.app.appliedFiles.sourceOf('configmaps/default/own')).toBeDefined();
     await user.reload();
     await switches(user, 'Lesson’s cluster', 'learned');
     await switches(user, 'My cluster', 'own');

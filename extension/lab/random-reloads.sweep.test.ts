@@ -5,10 +5,10 @@ import { expect, test } from 'vitest';
 import { createRng } from '../../lab-cluster/base/sim/rng.ts';
 import type { Rng } from '../../lab-cluster/base/sim/sim.ts';
 import { sampleSeeds } from '../../lab-cluster/testing/slice.ts';
-import type { ToView } from '../../webview/protocol.ts';
 import { deploymentText, serviceText, together } from '../test/manifests.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
+import { stateInPage } from '../test/stand-in/cluster-page.ts';
 
 const SEEDS = Number(process.env['KUBELAB_RELOADS'] ?? 2);
 const ACTIONS_PER_SEED = 14;
@@ -101,7 +101,6 @@ async function look(user: User): Promise<object> {
   }
   await user.waits(1);
   const { diagram, traffic } = await user.call('application', {});
-  const messages = (window.panels.find('kubelab.cluster')?.received ?? []) as readonly ToView[];
   return {
     statusBar: withoutTimes(window.dialogs.statusBar),
     // The new start adds events, and only pods keep their restart counts.
@@ -109,7 +108,7 @@ async function look(user: User): Promise<object> {
       /Events|component\./.test(line) ? line.replace(/ · .*(?= \{)/, '') : line,
     ),
     lenses: window.languages.lenses.get(editor.document)?.map(({ command }) => command?.title),
-    sources: messages.findLast(({ type }) => type === 'sources'),
+    sources: stateInPage(user).sources,
     picture: diagram,
     failingLines: Object.keys(traffic)
       .filter((line) => traffic[line]?.failed !== 0)

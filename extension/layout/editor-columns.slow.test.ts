@@ -6,6 +6,7 @@ import { finish } from '../test/stand-in/clock.ts';
 import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { Uri } from '../test/stand-in/values.ts';
+import { callFromPage } from '../test/stand-in/cluster-page.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
 const options = {
@@ -27,9 +28,7 @@ async function opens(user: User, name: string, column?: number): Promise<void> {
 
 async function narrowsWindow(user: User, widthPx: number): Promise<void> {
   user.window.tabs.grid.widthPx = widthPx - 348;
-  await user.does(`makes the window ${widthPx} pixels wide`, () =>
-    user.window.panels.find('kubelab.cluster')?.fromPage.fire({ type: 'window', widthPx }),
-  );
+  await user.does(`makes the window ${widthPx} pixels wide`, () => callFromPage(user, { type: 'noteWindow', widthPx }));
 }
 
 scenario('columns-view-first', 'files and the lesson page never cover the cluster view', options, async (user) => {

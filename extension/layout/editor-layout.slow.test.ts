@@ -77,7 +77,7 @@ test('on the way into a lesson and back, the cluster view stays open, and never 
     await user.waits(2);
     let isExpected = false;
     const whenStopped = ((view?.received ?? []) as ToView[]).flatMap((message) => {
-      if (message.type === 'emptyState') isExpected = message.state.isClusterExpected;
+      if (message.type === 'editorState') isExpected = message.patch.isClusterExpected ?? isExpected;
       return message.type === 'state' && message.state === null ? [isExpected] : [];
     });
     expect([view?.isDisposed, new Set(whenStopped), isExpected]).toEqual([false, new Set([true]), false]);

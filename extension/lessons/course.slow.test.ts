@@ -5,6 +5,7 @@ import { smallCourse } from '../test/small-course.ts';
 import { presses, seesPage, seesStrip } from '../test/stand-in/lesson-page.ts';
 import { scenariosIn } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
+import { callFromPage } from '../test/stand-in/cluster-page.ts';
 
 // The cluster starts while the window is arranged, and the disk decides which is first.
 const scenario = scenariosIn(import.meta.dirname, /^ {2}context: kubelab\.(?:active|starting|paused) .*\n/gm);
@@ -112,9 +113,7 @@ scenario('lesson', 'a learner solves a lesson with the editor, the terminal and 
   seesPage(user);
   seesStrip(user);
   await user.closesTab('Lesson');
-  await user.does('answers in the cluster view', () =>
-    user.window.panels.find('kubelab.cluster')?.fromPage.fire({ type: 'answerLesson', choice: 1 }),
-  );
+  await user.does('answers in the cluster view', () => callFromPage(user, { type: 'answerLesson', choice: 1 }));
   seesPage(user);
   user.seesTabs();
   await user.runs('reportLesson');

@@ -189,7 +189,6 @@ export class Course implements vscode.Disposable {
         (wish) => void this.#detours.takeFilmWish(wish).catch((error: unknown) => showError(textOf(error))),
       ),
       clusterView.films.onLarge((isLarge) => this.#services.layout().enlargePicture(isLarge)),
-      clusterView.onLessonAnswer((choice) => void this.act({ type: 'answer', choice })),
       vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab.analogy') && update()),
       // Another window may have saved progress.
       vscode.window.onDidChangeWindowState(({ focused }) => focused && this.progress.readAgain()),

@@ -12,6 +12,7 @@ import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { Uri } from '../test/stand-in/values.ts';
 import { describeLink, openedText } from './link-sentences.ts';
+import { callFromPage } from '../test/stand-in/cluster-page.ts';
 
 const files = { 'paint.yaml': configMapText('paint', 'red') };
 const strangers = linkWith({
@@ -142,15 +143,14 @@ test.each([
 ])('a link has %s', (_, isPlaying, expected) =>
   withUser({ files }, async (user) => {
     await user.waits(2);
-    const cursor = { at: 'past', timeUs: (user.app.lab.state?.timeUs ?? 0) - 1_000_000 };
+    const cursor = { at: 'past', timeUs: (user.app.lab.state?.timeUs ?? 0) - 1_000_000 } as const;
     await user.runs('applyFile', user.uri('paint.yaml'));
     const messages = [
       { type: 'ready' },
-      { type: 'replay', isPlaying },
-      { type: 'call', id: 1, method: 'follow', params: { on: true, cursor } },
-    ];
-    for (const message of messages)
-      await user.does('looks back', () => user.window.panels.find('kubelab.cluster')?.fromPage.fire(message));
+      { type: 'noteReplay', isPlaying },
+      { type: 'call', method: 'follow', params: { on: true, cursor } },
+    ] as const;
+    for (const message of messages) await user.does('looks back', () => callFromPage(user, message));
     await user.waits(1);
     await user.answers('Copy Link').runs('shareLink');
     expect(user.transcript).toMatch(new RegExp(expected, 's'));

@@ -37,7 +37,7 @@ export class Links implements LinkSupport {
   async make(): Promise<MadeLink | undefined> {
     const app = this.#app;
     if (!(await app.ensureCluster())) return undefined;
-    const { heldUs: timeUs, shownBox: box } = app.clusterView;
+    const { heldUs: timeUs, box } = app.clusterView.shown;
     const isShared = (action: { readonly timeUs: number }): boolean => timeUs === undefined || action.timeUs <= timeUs;
     const used = { commands: this.#work.commands.filter(isShared), paths: this.#work.paths.filter(isShared) };
     const commands = used.commands.map(({ line }) => line.slice(0, LINK_LIMITS.commandCharacters));

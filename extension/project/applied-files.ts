@@ -11,7 +11,7 @@ import { isLearning } from './stand-in-offers.ts';
 import { namesOf } from '../../lab-cluster/clients/kubectl/manifest-names.ts';
 
 export function followAppliedFiles(app: App): vscode.Disposable {
-  const { lab, namespaces, clusterView, leftovers } = app;
+  const { lab, namespaces, appliedFiles, leftovers } = app;
   // The file may be closed, and have no CodeLenses.
   const noteObjects = (uri: vscode.Uri, text: string): void =>
     void lab.call('forecastTexts', { texts: [text], namespace: namespaces.of(uri) }).then(
@@ -35,7 +35,7 @@ export function followAppliedFiles(app: App): vscode.Disposable {
       namespaces.noteApplied([uri], namespace);
       if (text === '') return;
       const refs = outlines.flatMap((names) => refOfManifest(names, namespace) ?? []);
-      clusterView.noteSources({ uri, text }, outlines, refs);
+      appliedFiles.noteSources({ uri, text }, outlines, refs);
       unfinished.set(String(uri), text);
     }),
   );
@@ -76,7 +76,7 @@ export async function namespaceToApply(
  * file.
  */
 function namesakeOf(app: App, document: vscode.TextDocument): ManifestNames | undefined {
-  const { namespaces, manifests, store, clusterView } = app;
+  const { namespaces, manifests, store, appliedFiles } = app;
   if (namespaces.wasApplied(document.uri) || isLearning(app)) return undefined;
   const usual = namespaces.of(document.uri);
   const loose = (manifests.of(document)?.documents ?? []).flatMap((names) =>
@@ -92,7 +92,7 @@ function namesakeOf(app: App, document: vscode.TextDocument): ManifestNames | un
   );
   if (namesakes.some(({ ref }) => ref.namespace === usual)) return undefined;
   const found = namesakes.find(
-    ({ ref }) => ref.namespace?.startsWith('kube-') === false && clusterView.sourceOf(refText(ref)) === undefined,
+    ({ ref }) => ref.namespace?.startsWith('kube-') === false && appliedFiles.sourceOf(refText(ref)) === undefined,
   );
   return found && namesOf(found.object);
 }

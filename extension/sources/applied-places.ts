@@ -92,7 +92,7 @@ export class AppliedPlaces implements RenderedSources, vscode.Disposable {
   }
 
   async #read(): Promise<void> {
-    const { reader, store, clusterView } = this.#app;
+    const { reader, store, appliedFiles } = this.#app;
     const objects = new Map<string, Applied>();
     const paths: string[] = [];
     for (const target of this.#targets().map(withProject)) {
@@ -110,7 +110,7 @@ export class AppliedPlaces implements RenderedSources, vscode.Disposable {
     [this.#objects, this.#paths] = [objects, paths];
     // They lead from a pod to its workload.
     this.#held ??= store.hold('replicasets', 'pods');
-    clusterView.noteRendered(this);
+    appliedFiles.noteRendered(this);
   }
 
   /** A later one counts more. */

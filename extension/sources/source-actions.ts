@@ -82,7 +82,6 @@ export class SourceActions {
       location: vscode.ProgressLocation.Window,
       title: `${isChart ? 'helm' : 'kubectl'}: ${titleOf(target)}`,
     };
-    const hasLeft = app.clusterView.watchForLeaving();
     const sent = await vscode.window.withProgress(progress, () =>
       target.source.type === 'chart'
         ? this.#sendChart(verb, target.source, prepared)
@@ -99,7 +98,7 @@ export class SourceActions {
         isAccepted: sent.ok,
         command,
       });
-    await this.#report(verb, prepared, sent, hasLeft);
+    await this.#report(verb, prepared, sent);
     return sent.ok;
   }
 
@@ -189,21 +188,16 @@ export class SourceActions {
     };
   }
 
-  async #report(
-    verb: Verb,
-    prepared: Prepared,
-    { ok, lines, outcomes, release }: Sent,
-    hasLeft: () => boolean,
-  ): Promise<void> {
+  async #report(verb: Verb, prepared: Prepared, { ok, lines, outcomes, release }: Sent): Promise<void> {
     const app = this.#app;
     const { target, check } = prepared;
     const applied = { source: titleOf(target), again: () => applyAgain(target.source) };
     const show = verb === 'apply' ? showApplied : showOutcomes;
     if (verb === 'apply') app.rejections.clear();
     const refused = verb === 'delete' ? undefined : await this.#underline(prepared, outcomes);
-    if (verb === 'apply') app.clusterView.forgetSources(outcomes.flatMap(({ ref }) => ref ?? []));
+    if (verb === 'apply') app.appliedFiles.forgetSources(outcomes.flatMap(({ ref }) => ref ?? []));
     if (verb === 'apply' && outcomes.some(({ change }) => change !== 'unchanged' && change !== 'failed'))
-      await showRequest(app, hasLeft);
+      await showRequest(app);
     if (refused !== undefined) await this.#reveal(refused);
     if (!ok && outcomes.every((outcome) => outcome.ok)) {
       if (verb !== 'delete' && outcomes.length === 0 && check.failure !== undefined)

@@ -192,7 +192,7 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
       },
       apply: (looks) => this.#send('apply', member, { isWholeFolder, before: () => lab.call('keepLooks', { looks }) }),
     };
-    clusterView.beginPreview(new ApplicationPreview(this.#app, previewed));
+    clusterView.previews.begin(new ApplicationPreview(this.#app, previewed));
   }
 
   dispose(): void {
@@ -292,7 +292,7 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
           this.#apply(request, { before: () => this.#app.lab.call('keepLooks', { looks }) }),
         ),
     };
-    this.#app.clusterView.beginPreview(new ApplicationPreview(this.#app, previewed));
+    this.#app.clusterView.previews.begin(new ApplicationPreview(this.#app, previewed));
   }
 
   async #isPlainFolder(uri: vscode.Uri): Promise<boolean> {

@@ -4,12 +4,13 @@ import path from 'node:path';
 import { expect } from 'vitest';
 import type { Action } from '../editor/lenses/lens-row.ts';
 import type * as api from 'vscode';
-import type { FromView, ToView } from '../../webview/protocol.ts';
 import { configMapText } from '../test/manifests.ts';
 import { scenariosIn } from '../test/stand-in/scenario.ts';
 import { joined } from '../test/stand-in/screen.ts';
 import type { TextDocument } from '../web-app/values/text-document.ts';
 import { rangeText, type User } from '../test/stand-in/user.ts';
+import { callFromPage, stateInPage } from '../test/stand-in/cluster-page.ts';
+import type { PageCall } from '../../webview/testing/page-calls.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
 
@@ -71,23 +72,17 @@ function seesRendered(user: User, pattern: RegExp): void {
   );
 }
 
-async function sends(user: User, message: FromView): Promise<void> {
-  await user.does(`the page sends ${JSON.stringify(message)}`, () =>
-    user.window.panels.find('kubelab.cluster')?.fromPage.fire(message),
-  );
+async function sends(user: User, message: PageCall | { readonly type: 'ready' }): Promise<void> {
+  await user.does(`the page sends ${JSON.stringify(message)}`, () => callFromPage(user, message));
 }
 
-async function lastMessage<T extends ToView['type']>(
-  user: User,
-  type: T,
-): Promise<Extract<ToView, { type: T }> | undefined> {
+async function lastState(user: User) {
   await user.quietly(() => user.waits(1));
-  const messages = (user.window.panels.find('kubelab.cluster')?.received ?? []) as ToView[];
-  return messages.findLast((message): message is Extract<ToView, { type: T }> => message.type === type);
+  return stateInPage(user);
 }
 
 async function seesPicture(user: User): Promise<void> {
-  const { title, diagram, notice } = (await lastMessage(user, 'preview'))?.preview ?? {};
+  const { title, diagram, notice } = (await lastState(user)).preview ?? {};
   const problems = (diagram?.problems ?? []).map(
     ({ place, title: what }) => `${what} in ${place?.file}:${place?.line}`,
   );
@@ -191,7 +186,7 @@ scenario(
     await user.quietly(() => user.waits(2));
     await user.runs('openClusterView');
     await sends(user, { type: 'ready' });
-    user.sees('faulty lines', (await lastMessage(user, 'faultyLines'))?.lines);
+    user.sees('faulty lines', (await lastState(user)).faultyLines);
     await sends(user, { type: 'openSource', object: 'deployments/default/web', file: 'stages/test.yaml', line: 3 });
     await user.begins('why', { plural: 'deployments', namespace: 'default', name: 'web' });
     await seesLenses(user);

@@ -129,7 +129,7 @@ export class Sample {
 
   get #isOwn(): boolean {
     return (
-      this.#app.clusterView.sourceOf(refText(this.ref('deployments')))?.uri.path.endsWith(`/${firstSample}`) === true
+      this.#app.appliedFiles.sourceOf(refText(this.ref('deployments')))?.uri.path.endsWith(`/${firstSample}`) === true
     );
   }
 }

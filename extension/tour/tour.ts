@@ -108,7 +108,7 @@ class Tour {
   }
 
   #follow(sample: Sample): Sample {
-    const { store, manifests, lab, keeper, clusterView, terminals } = this.#app;
+    const { store, manifests, lab, keeper, appliedFiles, terminals } = this.#app;
     const update = (): void => this.#update();
     this.#sample = sample;
     this.#save({ file: String(sample.uri) });
@@ -116,7 +116,7 @@ class Tour {
       store.hold('deployments', 'replicasets', 'pods'),
       store.onChange(update),
       manifests.onDidRead(update),
-      clusterView.onSources(update),
+      appliedFiles.onChange(update),
       lab.onState(() => (ownerOf(keeper.running) === 'user' ? update() : this.#panel.dispose())),
       store.onChange(() => void this.#forgetEndedFault()),
       terminals.onLine(({ line, exitCode }) => {
@@ -161,7 +161,7 @@ class Tour {
       case 'applyEdit':
         return sample.apply();
       case 'replay':
-        return clusterView.showNewestEpisode({ isAsked: true, file: firstSample });
+        return clusterView.replayNewestAction(firstSample);
       case 'openPage':
         return this.#openPage(sample);
       case 'makeTypo':

@@ -1,7 +1,8 @@
 // Remembers the file from which each object was last applied, so that the user can open them in the cluster view after
 // a failure.
 import { vscode } from '../vscode.ts';
-import type { FromView, Source } from '../../webview/protocol.ts';
+import type { SourceLine } from '../../webview/extension-api.ts';
+import type { Source } from '../../webview/protocol.ts';
 import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { pluralOfKind } from '../kube/resources.ts';
 import type { FieldPath } from '../../lab-cluster/manifests/validation/field-ranges.ts';
@@ -104,10 +105,7 @@ export class AppliedSources {
   }
 
   /** `line` is counted from 1. */
-  async open(
-    { object, file = '', line }: Extract<FromView, { type: 'openSource' }>,
-    viewColumn: vscode.ViewColumn,
-  ): Promise<void> {
+  async open({ object, file = '', line }: SourceLine, viewColumn: vscode.ViewColumn): Promise<void> {
     const uri = this.#places.get(object)?.uri ?? this.rendered?.uriOf(object, file);
     if (uri !== undefined) await showLine(uri, line, viewColumn);
   }

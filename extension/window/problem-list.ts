@@ -15,6 +15,7 @@ import type { ClusterView } from '../cluster-panel/cluster-view.ts';
 import { type ObjectDocuments, yamlUri } from './object-documents.ts';
 import type { Remedy } from '../../lab-cluster/base/text/remedy.ts';
 import { remedyAction, remedyDocuments } from '../editor/remedy-action.ts';
+import type { AppliedFileIndex } from './applied-file-index.ts';
 
 /** Each costs a search in a text. The tree and the view count all problems. */
 const maxListed = 100;
@@ -26,6 +27,7 @@ interface Sources {
   readonly manifests: Manifests;
   readonly documents: ObjectDocuments;
   readonly clusterView: ClusterView;
+  readonly appliedFiles: AppliedFileIndex;
 }
 
 interface Place {
@@ -51,11 +53,11 @@ export class ProblemList implements vscode.Disposable {
 
   constructor(sources: Sources) {
     this.#sources = sources;
-    const { verdicts, manifests, clusterView } = sources;
+    const { verdicts, manifests, clusterView, appliedFiles } = sources;
     const follow = (uri: vscode.Uri): void => {
       if (
         [...verdicts.problems, ...verdicts.reminders].some(
-          (row) => clusterView.sourceOf(blamedField(row).object)?.uri.toString() === uri.toString(),
+          (row) => appliedFiles.sourceOf(blamedField(row).object)?.uri.toString() === uri.toString(),
         )
       )
         this.#update();
@@ -69,7 +71,7 @@ export class ProblemList implements vscode.Disposable {
       vscode.languages.registerCodeActionsProvider(remedyDocuments, this, {
         providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
       }),
-      clusterView.onSources(() => verdicts.problems.length > 0 && this.#update()),
+      appliedFiles.onChange(() => verdicts.problems.length > 0 && this.#update()),
     );
   }
 
@@ -119,7 +121,7 @@ export class ProblemList implements vscode.Disposable {
     }
     this.#collection.clear();
     for (const { uri, diagnostics } of files.values()) this.#collection.set(uri, diagnostics);
-    this.#sources.clusterView.noteFaultyLines(lines);
+    this.#sources.clusterView.state.set({ faultyLines: lines });
   }
 
   /** The file may be gone, and the cluster may end meanwhile. */
@@ -132,7 +134,7 @@ export class ProblemList implements vscode.Disposable {
 
   /** Undefined unless the file is right, and a command has changed the field in the cluster. */
   async #clusterChangeNote({ object, path, since }: ProblemRow): Promise<string | undefined> {
-    const { places } = this.#sources.clusterView;
+    const { places } = this.#sources.appliedFiles;
     const edited = since?.object === object ? since.fields : [];
     for (const field of [...edited, path])
       if (await places.isRestoredByApply({ object, path: field }))
@@ -143,7 +145,7 @@ export class ProblemList implements vscode.Disposable {
   }
 
   async #inFile(problem: ProblemRow): Promise<Place | undefined> {
-    const found = await this.#sources.clusterView.places.find(problem, 'locate');
+    const found = await this.#sources.appliedFiles.places.find(problem, 'locate');
     if (found === undefined) return undefined;
     const { uri, text, manifest, field, name } = found;
     // A warning that says "May fail" does not tell that it has failed.

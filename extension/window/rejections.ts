@@ -51,7 +51,6 @@ export class Rejections implements vscode.Disposable {
     [this.#lab, this.#view, this.#editor] = [lab, view, editor];
     this.#subscriptions = vscode.Disposable.from(
       lab.onOtherHistory(() => this.clear()),
-      view.onRejectionWish((wish) => void (wish === 'applyAgain' ? this.#newest?.again() : this.#open())),
       vscode.workspace.onDidChangeTextDocument(
         ({ document, contentChanges }) => contentChanges.length > 0 && this.#noteEdit(document),
       ),
@@ -106,7 +105,13 @@ export class Rejections implements vscode.Disposable {
     this.#subscriptions.dispose();
   }
 
-  async #open(): Promise<void> {
+  /** Repeats the rejected Apply. */
+  async applyAgain(): Promise<void> {
+    await this.#newest?.again();
+  }
+
+  /** Opens the rejected line. Without one, it shows the output. */
+  async open(): Promise<void> {
     const { place } = this.#newest ?? {};
     if (place === undefined) return this.#editor.showLog();
     await showLine(place.uri, place.line, await this.#editor.columns.forFiles());
@@ -120,9 +125,9 @@ export class Rejections implements vscode.Disposable {
   }
 
   #post(): void {
-    if (this.#newest === undefined) return this.#view.noteRejection(undefined);
+    if (this.#newest === undefined) return this.#view.state.set({ rejection: undefined });
     const { sentence, source, place, remedy, after, isEdited } = this.#newest;
-    this.#view.noteRejection({ sentence, source, line: place?.line, remedy, after, isEdited });
+    this.#view.state.set({ rejection: { sentence, source, line: place?.line, remedy, after, isEdited } });
   }
 }
 

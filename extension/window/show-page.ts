@@ -1,7 +1,6 @@
 // Puts a built page into a webview.
 import type * as vscode from 'vscode';
 import { host } from '#host';
-import type { ToView } from '../../webview/protocol.ts';
 import { shippedPath } from '../host/places.ts';
 import { textOf } from '../lab/errors.ts';
 import { showError } from '../notifications.ts';
@@ -33,13 +32,5 @@ export function showPage(
   host.files.readText(scriptFile).then(
     (fetched) => isOpen && show(fetched),
     (error: unknown) => showError(`“${title}” did not load. Check the network, and reload the tab. ${textOf(error)}`),
-  );
-}
-
-/** The answer to a page that asks for a further script. Its policy lets it load no file itself. */
-export function scriptAnswer(extensionUri: vscode.Uri, file: string, id: number): Promise<ToView> {
-  return host.files.readText(shippedPath({ extensionUri }, `dist/webview/${file}`)).then(
-    (result) => ({ type: 'result', id, result }),
-    (error: unknown) => ({ type: 'error', id, error: textOf(error) }),
   );
 }

@@ -25,6 +25,7 @@ import { PartLayer } from './part-layer.ts';
 import { emptyPicture, textView } from './picture-texts.ts';
 import { type PictureTools, toolsHeight } from './picture-tools.ts';
 import styles from './application-element.css' with { type: 'text' };
+import { isOpen } from '../store/levels.ts';
 
 /** From this height on, the room for the foot stays free, so that no card moves when the foot appears. */
 const footRoomFrom = 360;
@@ -85,13 +86,13 @@ export class ApplicationElement extends ViewElement {
       hidden.namespaces.some((row) => row.name === name && row.isFolded),
     );
     // The diagram of another instant is on its way.
-    const isStale = state.preview === undefined && state.application?.isPast !== (state.cursor.at === 'past');
+    const isStale = !isOpen(state, 'preview') && state.application?.isPast !== (state.cursor.at === 'past');
     const picture = html`<svg class="kl-picture" role="application" aria-label="Application picture" aria-description=${keyHelp} width=${Math.floor(view.width * scale)}
       height=${Math.floor(view.height * scale)} viewBox="0 0 ${view.width} ${view.height}" preserveAspectRatio="xMinYMin slice"></svg>`;
     const tools = html`<kl-picture-tools .conductor=${conductor} .choices=${state.drawing} .hiddenParts=${hidden} .level=${scene.layout.level}
         .width=${width} .fit=${this.fit} .leave=${this.#focus} @keydown=${this.#toolKey}></kl-picture-tools>`;
     return html`${isOverview ? nothing : tools}
-      <div class="paper ${state.preview === undefined ? 'kl-dotted' : 'kl-squared'} ${isStill ? 'kl-still' : ''}" aria-busy=${isStale}
+      <div class="paper ${!isOpen(state, 'preview') ? 'kl-dotted' : 'kl-squared'} ${isStill ? 'kl-still' : ''}" aria-busy=${isStale}
         @click=${this.#click} @keydown=${this.#key} @focusin=${this.#focused} @pointerdown=${startDrag} @wheel=${this.#wheel} @scroll=${this.#scrolled}>
         ${isEmpty ? emptyPicture(state, { isFolded }, conductor) : picture}
       </div>

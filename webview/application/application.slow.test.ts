@@ -142,7 +142,7 @@ test('a selected Service lists its calls, and offers to send traffic or to stop 
   await click(button('Explain'));
   expect(texts('.item .item-title,.item .muted')).toEqual(['web → db', '60 calls, none failed.']);
   expect(view.sent()).toEqual([
-    { type: 'selected', object: DB },
+    { type: 'noteSelection', object: DB },
     ...['sendTraffic', 'stopTraffic'].map((command) => ({ type: 'enter', object: DB, command })),
   ]);
 });
@@ -169,11 +169,8 @@ describe('the picture', () => {
   test('Enter on the current cross opens the YAML without a file, and the line that the extension names with one', async () => {
     const view = await open(shopScene(brokenShop));
     await openProblem();
-    await view.receive({
-      type: 'sources',
-      sources: [{ object: DB, file: 'db.yaml' }],
-    });
-    await view.receive({ type: 'faultyLines', lines: { [`${DB} ${brokenShop.problems[0]?.path.join('.')}`]: 5 } });
+    await view.editorState({ sources: [{ object: DB, file: 'db.yaml' }] });
+    await view.editorState({ faultyLines: { [`${DB} ${brokenShop.problems[0]?.path.join('.')}`]: 5 } });
     await openProblem();
     expect(view.sent()).toEqual([
       { type: 'openYaml', object: DB },
@@ -244,10 +241,7 @@ describe('the picture', () => {
       'Calls Service db: 60 in the last 60 s, 60 failed (refused).',
       'Its link to Deployment db is broken.',
     ]);
-    await view.receive({
-      type: 'lesson',
-      strip: { place: 'Drill', title: 'Drill', hidesCauses: true, isPageVisible: true },
-    });
+    await view.editorState({ lesson: { place: 'Drill', title: 'Drill', hidesCauses: true, isPageVisible: true } });
     expect([texts('.text-view h2,.lesson-strip'), about(/broken|Selects/)]).toEqual([['Namespace shop'], []]);
   });
 
@@ -286,7 +280,7 @@ describe('a preview', () => {
 
   async function openPreview(scene: Scene): Promise<View> {
     const view = await open(scene);
-    await view.receive({ type: 'preview', preview: preview('bd') });
+    await view.editorState({ preview: preview('bd') });
     return view;
   }
 
@@ -301,7 +295,7 @@ describe('a preview', () => {
       { type: 'applyPreview' },
     ]);
     await view.lab({ phase: 'starting' });
-    await view.receive({ type: 'preview', preview: preview('db') });
+    await view.editorState({ preview: preview('db') });
     answers.push(answer());
     await click(card('deployments/shop/web'));
     expect([...answers, answer()]).toEqual([
@@ -314,12 +308,12 @@ describe('a preview', () => {
   test('tells a problem that the user has just typed, wherever the cursor is', async () => {
     const view = await open(empty);
     const after = async (message: ToView) => (await view.receive(message), answer()?.split(':')[0]);
-    await view.receive({ type: 'preview', preview: preview('db') });
+    await view.editorState({ preview: preview('db') });
     expect([
       await after({ type: 'highlight', object: 'deployments/shop/db' }),
-      await after({ type: 'preview', preview: preview('bd') }),
+      await after({ type: 'editorState', patch: { preview: preview('bd') } }),
       await after({ type: 'highlight', object: 'deployments/shop/web' }),
-      await after({ type: 'preview', preview: preview('bd') }),
+      await after({ type: 'editorState', patch: { preview: preview('bd') } }),
       await after({ type: 'highlight', object: DB }),
     ]).toEqual([
       'Deployment db is not applied yet',
@@ -333,18 +327,15 @@ describe('a preview', () => {
   test('claims nothing about files that are too large to check', async () => {
     const view = await open(empty);
     const notice = 'These files have 2500 objects.';
-    await view.receive({
-      type: 'preview',
-      preview: { ...preview('db'), diagram: previewOf(''), objectCount: 2500, notice },
-    });
+    await view.editorState({ preview: { ...preview('db'), diagram: previewOf(''), objectCount: 2500, notice } });
     expect(answer()).toBe(notice);
   });
 
   test('tells the extension when the user leaves it, but not when the extension ends it', async () => {
     const view = await openPreview(shopScene(shop));
-    await view.receive({ type: 'preview', preview: undefined });
+    await view.editorState({ preview: undefined });
     expect(view.sent()).toEqual([]);
-    await view.receive({ type: 'preview', preview: preview('db') });
+    await view.editorState({ preview: preview('db') });
     await click(button('Back'));
     expect([view.sent(), texts('[role=tab][aria-selected=true]')]).toEqual([
       [{ type: 'closePreview' }],

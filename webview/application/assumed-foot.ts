@@ -11,10 +11,11 @@ import type { ViewState } from '../store/view-state.ts';
 import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import styles from './assumed-foot.css' with { type: 'text' };
+import { previewOf } from '../store/levels.ts';
 
 /** The cards of open namespaces that carry the mark. A Service shares the mark of its workload. */
 export function assumedCards(state: ViewState): readonly Card[] {
-  const diagram = state.preview?.diagram ?? shownApplication(state)?.diagram;
+  const diagram = previewOf(state)?.diagram ?? shownApplication(state)?.diagram;
   if (diagram === undefined) return [];
   const folded = new Set(foldedNamespaces(diagram, state.drawing.toggled));
   const marked = diagram.cards.filter(({ assumed, namespace }) => assumed.length > 0 && !folded.has(namespace));

@@ -4,6 +4,7 @@ import type { Conductor } from '../store/conductor.ts';
 import { nameOf } from '../store/format.ts';
 import type { ObjectChoice } from '../store/user-actions.ts';
 import type { ViewData } from '../store/view-data.ts';
+import { isOpen, previewOf } from '../store/levels.ts';
 
 export interface CardChoices {
   readonly own: readonly ObjectChoice[];
@@ -12,10 +13,10 @@ export interface CardChoices {
 }
 
 export function cardChoices(view: ViewData, object: string, conductor: Conductor): CardChoices {
-  const diagram = view.preview?.diagram ?? shownApplication(view)?.diagram;
+  const diagram = previewOf(view)?.diagram ?? shownApplication(view)?.diagram;
   const card = diagram === undefined ? undefined : cardOf(diagram, object);
   const copy = { label: 'Copy name', act: () => conductor.copy(nameOf(object)) };
-  if (card === undefined) return { own: [copy], isStored: view.preview === undefined };
+  if (card === undefined) return { own: [copy], isStored: !isOpen(view, 'preview') };
   if (card.role === 'outside') return { own: [], isStored: false };
   const focus =
     view.drawing.focus === card.key
@@ -23,6 +24,6 @@ export function cardChoices(view: ViewData, object: string, conductor: Conductor
       : { label: `Focus on ${card.name}`, act: () => conductor.setDrawing({ focus: card.key }) };
   return {
     own: card.role === 'workload' ? [focus, copy] : [copy],
-    isStored: view.preview === undefined && card.presence === 'exists',
+    isStored: !isOpen(view, 'preview') && card.presence === 'exists',
   };
 }

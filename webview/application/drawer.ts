@@ -16,6 +16,7 @@ import { type Arrangement, Arranger } from './arranger.ts';
 import type { Drawing } from './drawing.ts';
 import { hiddenOf } from './hidden.ts';
 import { Overview } from './overview.ts';
+import { previewOf } from '../store/levels.ts';
 
 const margin = 12;
 const drawers = new WeakMap<object, Drawer>();
@@ -42,7 +43,8 @@ class Drawer {
 
   /** Undefined until the diagram has arrived. */
   draw(state: ViewState, size: Pick<Box, 'width' | 'height'>, measure: Measure): Drawing | undefined {
-    const { preview, drawing: choices, subject } = state;
+    const { drawing: choices, subject } = state;
+    const preview = previewOf(state);
     const application = shownApplication(state);
     const diagram = preview?.diagram ?? application?.diagram;
     if (diagram === undefined) return undefined;

@@ -50,7 +50,7 @@ test.each(['application', 'cluster'] as const)(
 
 test('a task chooses its tab once, also across a reload of the page', async () => {
   const view = await connect(smallScene, { tab: 'none' });
-  const after = async (strip: LessonStrip) => (await view.receive({ type: 'lesson', strip }), shownTab(view.state));
+  const after = async (strip: LessonStrip) => (await view.editorState({ lesson: strip }), shownTab(view.state));
   const first = await after(task('One', { picture: 'cluster' }));
   view.conductor.chooseTab('application');
   const { tabs } = loadSaved(JSON.parse(JSON.stringify(toSaved(view.state)))).part;
@@ -128,7 +128,7 @@ test('each tab has a dot for its own problems, except in a drill, and a stopped 
     { label: 'Show in Architecture', do: 'visitArchitecture' },
   ]);
   view.conductor.accept({ do: 'visitArchitecture' });
-  await view.receive({ type: 'lesson', strip: task('Drill', { hidesCauses: true }) });
+  await view.editorState({ lesson: task('Drill', { hidesCauses: true }) });
   expect([shownTab(view.state), troubledTabs(view.state)]).toEqual(['cluster', []]);
 });
 
@@ -141,10 +141,10 @@ test('the view follows every change of the diagram only while it is on screen, a
   const [on, off] = ['{"on":true,"cursor":{"at":"past","timeUs":7}}', '{"on":false}'];
   const forFailures = (params: string) => params.replace(/}$/, ',"onlyForFailures":true}');
   await askedAfter(() => undefined);
-  expect(await askedAfter(() => conductor.take({ type: 'showPast', timeUs: 7 }))).toEqual([forFailures(on)]);
+  expect(await askedAfter(() => conductor.lookAt(7))).toEqual([forFailures(on)]);
   expect(await askedAfter(() => conductor.chooseTab('application'))).toEqual([on]);
-  expect(await askedAfter(() => conductor.setVisible(false))).toEqual([off]);
-  expect(await askedAfter(() => conductor.setVisible(true))).toEqual([on]);
+  expect(await askedAfter(() => conductor.feeds.setVisible(false))).toEqual([off]);
+  expect(await askedAfter(() => conductor.feeds.setVisible(true))).toEqual([on]);
   expect(await askedAfter(conductor.returnToLive)).toEqual(['{"on":true,"cursor":{"at":"live"}}']);
   expect(await askedAfter(() => conductor.chooseTab('cluster'))).toEqual([
     forFailures('{"on":true,"cursor":{"at":"live"}}'),
@@ -165,7 +165,11 @@ test('the card of another problem still offers a failed request', async () => {
   const problems = brokenShop.problems.map((note) => ({ ...rowOf(note), object: 'services/shop/old' }));
   const view = await connect(shopScene(shop, callsToDb(60, 2), { problems, trafficTo: [DB] }), { tab: 'cluster' });
   await pass();
-  expect(captionOf(view.state).links).toContainEqual({ label: 'Show a failed request', failedAt: DB });
+  expect(captionOf(view.state).links).toContainEqual({
+    label: 'Show a failed request',
+    do: 'showFailedRequest',
+    object: DB,
+  });
 });
 
 test('a fault opens the Architecture tab, which stays after a look at the past', async () => {

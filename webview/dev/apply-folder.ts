@@ -50,8 +50,8 @@ export async function applyFolder(lab: LiveLab, name: string, variant?: string):
       ? ({ type: 'untried', reason: tried } as const)
       : ({ type: 'done', result: tried.result } as const);
   lab.send({
-    type: 'folderResult',
-    result: { title: 'k8s/', command: 'kubelab try k8s', cluster: [], state, isOutdated: false },
+    type: 'editorState',
+    patch: { result: { title: 'k8s/', command: 'kubelab try k8s', cluster: [], state, isOutdated: false } },
   });
 }
 
@@ -68,5 +68,9 @@ export async function openFolder(lab: LiveLab, name: string): Promise<void> {
     return place === undefined ? '' : `${place.path.slice(ROOT.length + 1)}:${place.line}`;
   };
   const lines = { hops: known.route.hops.map(lineOf), databases: known.route.databases.map(lineOf) };
-  lab.send({ type: 'showKnown', known: { ...known, lines, title: main.entrance.request.host ?? main.name } });
+  lab.send({
+    type: 'editorState',
+    patch: { known: { ...known, lines, title: main.entrance.request.host ?? main.name } },
+  });
+  lab.send({ type: 'showKnown' });
 }

@@ -2,7 +2,7 @@
 // #state=follow&step=3&theme=light&font=1.15 With state=lab, a real cluster runs:
 // #state=lab&preset=kubeadm&workers=2&do=deploy,idle The page shows the Architecture picture, unless it has
 // tab=application. preview=shop.yaml previews a file.
-import type { EditorApi } from '../store/host-link.ts';
+import { editorApiOf } from './fake-extension.ts';
 import { createFakeEditor } from './fake-editor.ts';
 import { createLiveLab, perform } from './live-lab.ts';
 import { manyWorkloads, runWorkloads } from './many-workloads.ts';
@@ -53,13 +53,8 @@ if (live !== undefined) {
     ...etcd,
   });
 }
-const sendBoxScript = async (id: number) =>
-  editor.send({ type: 'result', id, result: await (await fetch('boxes.js')).text() });
-const api: EditorApi = {
-  ...editor,
-  postMessage: (message) =>
-    message.type === 'readBoxScript' ? void sendBoxScript(message.id) : editor.postMessage(message),
-};
+const readBoxScript = async () => (await fetch('boxes.js')).text();
+const api = editorApiOf({ ...editor, api: { ...editor.api, readBoxScript } });
 Object.assign(globalThis, { acquireVsCodeApi: () => api });
 const { view } = await import('../main.ts');
 view.conductor.chooseTab(hash.get('tab') === 'application' ? 'application' : 'cluster');
@@ -84,7 +79,7 @@ await show(view, live, {
 });
 const preview = hash.get('preview');
 if (preview !== null) {
-  editor.send({ type: 'preview', preview: await (await import('./apply-file.ts')).previewOf(preview) });
+  editor.send({ type: 'editorState', patch: { preview: await (await import('./apply-file.ts')).previewOf(preview) } });
 }
 if (state === 'workloads') {
   runWorkloads(editor);

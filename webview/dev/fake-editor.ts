@@ -1,8 +1,9 @@
 // Replaces the extension on the development page: answers requests, and sends the pictures of a scene.
 import type { ClusterPicture, Explanation } from '../../lab-cluster/index.ts';
 import type { Cursor, LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
-import type { FromView, ToView } from '../protocol.ts';
-import type { EditorApi } from '../store/host-link.ts';
+import type { LabCall } from '../extension-api.ts';
+import type { ToView } from '../protocol.ts';
+import type { FakeExtension } from './fake-extension.ts';
 import { nothing } from './rows.ts';
 import type { Scene } from './scene.ts';
 
@@ -11,11 +12,12 @@ const noApplication = {
   traffic: {},
 } as const;
 
-export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToView): void } {
+export function createFakeEditor(scene: Scene): FakeExtension {
   let lab: LabState | null = scene.lab;
-  let kept: unknown;
   const { diagram, traffic } = scene.application ?? noApplication;
-  const send = (message: ToView) => queueMicrotask(() => dispatchEvent(new MessageEvent('message', { data: message })));
+  // A test may have ended, and removed its page's globals, before the last answer is sent.
+  const dispatch = dispatchEvent;
+  const send = (message: ToView) => queueMicrotask(() => dispatch(new MessageEvent('message', { data: message })));
 
   function change(part: Partial<LabState>): LabState | null {
     lab = lab === null ? null : { ...lab, ...part };
@@ -23,7 +25,7 @@ export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToVi
     return lab;
   }
 
-  function answer(message: FromView & { readonly type: 'call' }): unknown {
+  function answer(message: LabCall): unknown {
     const params = message.params as { readonly [name: string]: string | number | boolean | object | undefined };
     switch (message.method) {
       case 'follow': {
@@ -74,14 +76,8 @@ export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToVi
 
   return {
     send,
-    postMessage(message) {
-      if (message.type === 'ready') send({ type: 'state', state: lab });
-      else if (message.type === 'call') send({ type: 'result', id: message.id, result: answer(message) });
-    },
-    getState: () => kept,
-    setState(state) {
-      kept = state;
-    },
+    start: () => send({ type: 'state', state: lab }),
+    api: { call: (call) => Promise.resolve(answer(call)) },
   };
 }
 

@@ -1,7 +1,7 @@
 // A real simulated cluster in a web worker for the development page, for recordings and for manual tests.
 import type { ApiRequest, PacketOrder } from '../../lab-cluster/index.ts';
 import type { LabMessage, LabState } from '../../lab-cluster/host/protocol.ts';
-import type { FromView, ToView } from '../protocol.ts';
+import type { ToView } from '../protocol.ts';
 import type { LabEvent, LiveLab } from './live-lab-types.ts';
 
 export function createLiveLab(workerUrl: string): LiveLab {
@@ -52,32 +52,23 @@ export function createLiveLab(workerUrl: string): LiveLab {
     send,
     commands,
     onEvent: (listener) => void (onEvent = listener),
-    postMessage(message: FromView) {
-      if (message.type === 'ready') {
-        ready = true;
-        send({ type: 'state', state });
-      } else if (message.type === 'startCluster') {
-        void call('start', { workers: 3 });
-      } else if (message.type === 'applyFault') {
-        void call('fault', { action: 'apply', fault: 'kill', ...message.wish }).then(() => send({ type: 'showFault' }));
-      } else if (message.type === 'enter') {
-        commands.push(`${message.command} ${message.object}`);
-      } else if (message.type === 'changeFile') {
-        commands.push(`${message.operation} ${message.changes[0]?.path.at(-1)}`);
-        send({
-          type: 'result',
-          id: message.id,
-          result: message.operation === 'find' ? 'web.yaml' : 'This page has no files.',
-        });
-      } else if (message.type === 'call') {
-        call(message.method, message.params).then(
-          (result) => send({ type: 'result', id: message.id, result }),
-          (error: Error) => send({ type: 'error', id: message.id, error: error.message }),
-        );
-      }
+    start() {
+      ready = true;
+      send({ type: 'state', state });
     },
-    getState: () => undefined,
-    setState: () => undefined,
+    api: {
+      call: ({ method, params }) => call(method, params),
+      startCluster: () => void call('start', { workers: 3 }),
+      applyFault({ wish }) {
+        void call('fault', { action: 'apply', fault: 'kill', ...wish }).then(() => send({ type: 'showFault' }));
+      },
+      enter: ({ command, object }) => void commands.push(`${command} ${object}`),
+      findLine: () => Promise.resolve(''),
+      changeFile({ changes, operation }) {
+        commands.push(`${operation} ${changes[0]?.path.at(-1)}`);
+        return Promise.resolve(operation === 'find' ? 'web.yaml' : 'This page has no files.');
+      },
+    },
   };
 }
 
@@ -144,8 +135,11 @@ const rollRequest: ApiRequest = {
 const typoSource = { object: 'deployments/default/typo', file: 'typo.yaml' };
 
 async function applyTypo(lab: LiveLab, replicas: string): Promise<void> {
-  lab.send({ type: 'sources', sources: [typoSource] });
-  lab.send({ type: 'faultyLines', lines: { [`${typoSource.object} spec.template.spec.containers.0.image`]: 17 } });
+  lab.send({ type: 'editorState', patch: { sources: [typoSource] } });
+  lab.send({
+    type: 'editorState',
+    patch: { faultyLines: { [`${typoSource.object} spec.template.spec.containers.0.image`]: 17 } },
+  });
   await lab.call('api', deploymentRequest('typo', Number(replicas || '1'), 'ngnix:1.27'));
 }
 
@@ -221,8 +215,8 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
         break;
       case 'preview':
         lab.send({
-          type: 'preview',
-          preview: argument === '' ? undefined : await (await import('./apply-file.ts')).previewOf(argument),
+          type: 'editorState',
+          patch: { preview: argument === '' ? undefined : await (await import('./apply-file.ts')).previewOf(argument) },
         });
         break;
       case 'shell':
@@ -301,5 +295,5 @@ async function actionWorkload(lab: LiveLab, [name = '', label = '']: readonly st
 
 async function introduce(lab: LiveLab): Promise<void> {
   const [newest] = await lab.call('episodes', { limit: 1 });
-  lab.send({ type: 'showEpisode', isFirst: true, episode: await lab.call('episode', { root: newest?.root ?? 0 }) });
+  lab.send({ type: 'showEpisode', isFirst: true, episode: newest ?? { root: 0, title: '' } });
 }

@@ -52,15 +52,17 @@ export async function playLesson(lab: LiveLab, folder: LessonFolder): Promise<Pl
       const { title = '', picture = 'cluster', box, taught } = lesson.tasks[index] ?? {};
       const hidesCauses = lesson.kind === 'drill';
       lab.send({
-        type: 'lesson',
-        strip: {
-          place: `Task ${index + 1}`,
-          title,
-          picture: picture === 'file' ? 'application' : picture,
-          hidesCauses,
-          isPageVisible: true,
-          ...(box && { box }),
-          ...(taught && { taught }),
+        type: 'editorState',
+        patch: {
+          lesson: {
+            place: `Task ${index + 1}`,
+            title,
+            picture: picture === 'file' ? 'application' : picture,
+            hidesCauses,
+            isPageVisible: true,
+            ...(box && { box }),
+            ...(taught && { taught }),
+          },
         },
       });
       lab.send({ type: 'showLive' });

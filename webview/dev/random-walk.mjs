@@ -134,7 +134,9 @@ async function observe(page) {
   await page.waitForTimeout(120);
   const snapshot = await page.waitForFunction(() => {
     const { store, isUpdatePending } = globalThis.view;
-    const { goal, cursor, lab, opened, subject, flow, picture, showsLegend, requests } = store.state;
+    const { goal, cursor, lab, levels, subject, flow, picture } = store.state;
+    const opened = levels.find(({ kind }) => kind === 'box');
+    const whatIf = levels.findLast(({ kind }) => kind === 'whatIf' || kind === 'trial');
     const isLoading = opened !== undefined && opened.box?.address.kind !== opened.address.kind;
     if (isUpdatePending || isLoading || JSON.stringify(goal) !== JSON.stringify(cursor)) return undefined;
     const all = (selector) =>
@@ -146,7 +148,7 @@ async function observe(page) {
     const pastUs = request
       ? request.steps[shownStep - 1]?.atUs
       : cursor.at === 'past' && Math.max(cursor.timeUs, picture.timeUs);
-    const present = { kind: opened?.whatIf?.state?.comparison ? 'A copy' : 'Now' };
+    const present = { kind: whatIf?.state?.comparison || whatIf?.kind === 'trial' ? 'A copy' : 'Now' };
     const [area, explain] = ['.in-picture', '.explain'].map((selector) =>
       document.querySelector(selector)?.getBoundingClientRect(),
     );
@@ -173,7 +175,7 @@ async function observe(page) {
           ? [each.className]
           : [],
       ),
-      subject: JSON.stringify([opened?.box?.title, request?.root, selected, moment, showsLegend, requests.isOpen]),
+      subject: JSON.stringify([opened?.box?.title, request?.root, selected, moment, levels.map(({ kind }) => kind)]),
     };
   });
   return snapshot.jsonValue();

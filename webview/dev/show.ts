@@ -8,6 +8,7 @@ import type { LiveLab } from './live-lab-types.ts';
 import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
 import { shownRequest } from '../store/shown-request.ts';
 import type { PathPlace } from '../../lab-cluster/pictures/request/request-types.ts';
+import { levelOf } from '../store/levels.ts';
 
 export interface Wish {
   readonly tab?: Tab;
@@ -45,8 +46,8 @@ export async function show(view: ClusterView, live: LiveLab | undefined, wish: W
   conductor.setTextView(wish.text === true);
   conductor.setSwitches({ showsSequence: wish.sequence === true });
   const strip = { place: '', title: '', hidesCauses: drill, isPageVisible: true, ...(taught && { taught }) };
-  conductor.take({ type: 'lesson', strip: taught || drill ? strip : undefined });
-  conductor.setSwitches({ showsLegend: wish.legend === true });
+  store.dispatch({ do: 'editorState', changes: { lesson: taught || drill ? strip : undefined } });
+  if (wish.legend === true) conductor.showLegend();
   if (store.state.lab?.phase !== 'running') return 0;
   await until(() =>
     shownRequest(store.state)
@@ -80,7 +81,7 @@ export async function show(view: ClusterView, live: LiveLab | undefined, wish: W
   });
   if (wish.box !== undefined) {
     conductor.boxes.open(wish.box);
-    await until(() => store.state.opened?.box !== undefined && document.querySelector('.box-screen') !== null);
+    await until(() => levelOf(store.state, 'box')?.box !== undefined && document.querySelector('.box-screen') !== null);
   }
   if (wish.tryEdit !== undefined) await showEdit(view, wish.tryEdit);
   if (wish.whatIf !== undefined) await showWhatIf(view, wish.whatIf);
@@ -98,8 +99,8 @@ async function showRefused({ conductor, store }: ClusterView, live: LiveLab | un
 
 async function showEdit({ conductor, store }: ClusterView, question: EditQuestion): Promise<void> {
   conductor.boxes.whatIfs.tryEdit(question);
-  await until(() => store.state.triedEdit?.state?.stage !== 'running');
-  await until(() => store.state.triedEdit?.file !== undefined);
+  await until(() => levelOf(store.state, 'trial')?.state?.stage !== 'running');
+  await until(() => levelOf(store.state, 'trial')?.file !== undefined);
 }
 
 async function showWhatIf(
@@ -107,8 +108,8 @@ async function showWhatIf(
   { field, value }: NonNullable<Wish['whatIf']>,
 ): Promise<void> {
   const { whatIfs } = conductor.boxes;
-  const open = () => store.state.opened?.whatIf;
-  await until(() => store.state.opened?.isMissing === false);
+  const open = () => levelOf(store.state, 'whatIf');
+  await until(() => levelOf(store.state, 'box')?.isMissing === false);
   whatIfs.choose();
   await until(() => open() !== undefined);
   if (field === undefined) return;

@@ -80,9 +80,9 @@ test('searches once the user has stopped typing, and ignores the answer to an ea
     ['web', 600],
   ] as const) {
     await enter('input', search, 'input');
-    await show(view, view.state.requests.search);
+    await show(view, view.state.requestSearch);
     await pass(ms);
-    expect(view.state.requests.search).toBe(search);
+    expect(view.state.requestSearch).toBe(search);
   }
   expect(view.asked('requests')).toEqual(['w', 'web'].map((search) => `requests {"search":"${search}","limit":100}`));
   expect(texts('.request-text')).toEqual(['You: create web']);
@@ -138,5 +138,5 @@ test('selects the last search when it opens, and Escape closes it', async () => 
     0, 3,
   ]);
   await press('Escape');
-  expect(view.state.requests).toEqual({ isOpen: false, search: 'web' });
+  expect(view.state).toMatchObject({ levels: [], requestSearch: 'web' });
 });

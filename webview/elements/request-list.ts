@@ -93,7 +93,7 @@ export class RequestList extends ViewElement {
     const stops = [this.field, ...this.querySelectorAll<HTMLElement>('ol button')];
     const at = stops.indexOf(event.target as HTMLElement);
     if (event.key === 'Escape') {
-      this.conductor.closeRequests();
+      this.conductor.leave('requests');
     } else if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
       stops[at + (event.key === 'ArrowDown' ? 1 : -1)]?.focus();
     } else if (event.key === 'Enter' && at === 0) {

@@ -120,8 +120,9 @@ describe('the cluster', () => {
     await click(button('Open YAML'));
     await inspect(view, the.stateWith(broken));
     for (const name of ['Restart', 'Next']) await click(button(name));
-    expect([view.state.requests, view.state.subject]).toEqual([
-      { isOpen: false, search: 'Pod web' },
+    expect([view.state.levels, view.state.requestSearch, view.state.subject]).toEqual([
+      [],
+      'Pod web',
       secondProblem.subject,
     ]);
     expect([view.sent(), view.asked()]).toEqual([
@@ -265,7 +266,7 @@ describe('a component', () => {
       ['kill {"process":"kube-controller-manager"}', 'restart {"process":"kube-scheduler"}'],
       [
         { type: 'applyFault', wish: { target: 'kube-controller-manager' } },
-        { type: 'analogy', analogy: 'port' },
+        { type: 'setAnalogy', analogy: 'port' },
       ],
       'kube-scheduler/control-plane-2',
     ]);

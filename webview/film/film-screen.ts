@@ -103,7 +103,7 @@ export class FilmScreens {
     if (followed === undefined) return;
     if (this.#player.mode === 'playing') this.#player.playOrPause();
     if (state !== 'traffic') conductor.films.ask({ do: 'follow', act, request });
-    else conductor.showFilmedRequest(followed);
+    else conductor.paths.showFilmed(followed);
   }
 }
 

@@ -60,7 +60,7 @@ test.each([
   ['an open question', { hidesCauses: false, hidesAnswer: true }],
 ])('%s hides the deadlines, and Skip ahead then advances ten seconds', async (_, hiding) => {
   const view = await open();
-  await view.receive({ type: 'lesson', strip: { place: '', title: '', ...hiding } });
+  await view.editorState({ lesson: { place: '', title: '', ...hiding } });
   await click(button('Skip ahead', '.time-bar'));
   expect([texts('.mark.due'), view.asked()]).toEqual([[], ['skip {"ms":10000}']]);
 });
@@ -114,7 +114,7 @@ test.each([
 
 test('skips one day towards a deadline that is a week away', async () => {
   const view = await open();
-  view.conductor.skipTo(7 * 86_400e6);
+  view.conductor.time.skipTo(7 * 86_400e6);
   expect(view.asked()).toEqual(['skip {"ms":86400000}']);
 });
 

@@ -59,7 +59,7 @@ export class Bar extends ViewElement {
     const { view, conductor, screen } = this;
     const isWaiting = dueOf(view).length > 0 || view.lesson !== undefined;
     const canSkip = screen.clock.kind === 'now' && screen.transport !== undefined && isWaiting;
-    return canSkip ? tool('Skip ahead', 'S', 'skip', conductor.skipAhead) : nothing;
+    return canSkip ? tool('Skip ahead', 'S', 'skip', conductor.time.skipAhead) : nothing;
   }
 
   /** It keeps the focus when it has done its work, so it is never `disabled`. */

@@ -216,7 +216,7 @@ test('Explain closes when its subject changes, and stays open for its own links'
   const { conductor } = view;
   const changes = [
     () => conductor.goToStep(3),
-    () => conductor.stepForward(),
+    () => conductor.time.stepForward(),
     () => conductor.returnToLive(),
     () => void view.lab({ newest: (view.state.lab?.newest ?? 0) + 1 }),
     () => conductor.selectObject(the.NEW_POD),
@@ -291,11 +291,11 @@ test('a rejected Apply has its plain sentence until the file is edited, and goes
   const view = await open();
   const after = view.state.lab?.newest ?? 0;
   const rejection = { source: 'web.yaml', line: 7, sentence: '`replicas` must be at least 0.', after, isEdited: false };
-  await view.receive({ type: 'rejection', rejection });
+  await view.editorState({ rejection });
   expect(card()[0]).toBe('Apply failed for web.yaml, line 7: replicas must be at least 0.');
   await click(button('Open line 7'));
   expect(view.sent()).toEqual([{ type: 'openRejected' }]);
-  await view.receive({ type: 'rejection', rejection: { ...rejection, isEdited: true } });
+  await view.editorState({ rejection: { ...rejection, isEdited: true } });
   expect(card()[0]).toBe('You have edited web.yaml since its Apply failed.');
   await click(button('Apply again'));
   expect(view.sent()).toEqual([{ type: 'applyAgain' }]);
@@ -314,14 +314,14 @@ test('neither the list of requests nor a waiting client hides a rejected Apply',
     isEdited: false,
   };
   await view.receive({ type: 'showRequests', search: '' });
-  await view.receive({ type: 'rejection', rejection });
+  await view.editorState({ rejection });
   expect(card()[0]).toBe('Apply failed for web.yaml, line 7: Indent it.');
 });
 
 test('after a repair it describes the application and offers the report, and running traffic can be stopped', async () => {
   const view = await open({ trafficTo: ['services/default/web'] });
   const root = view.state.lab?.newest ?? 0;
-  await view.receive({ type: 'repaired', repair: { id: 2, text: 'Fault 2 was repaired after 5 s.', root } });
+  await view.editorState({ repaired: { id: 2, text: 'Fault 2 was repaired after 5 s.', root } });
   expect(card()[0]).toMatch(/^web is ready\. The cluster/);
   for (const name of ['Show the report', 'Stop Traffic to web']) await choose(name);
   expect(view.sent()).toMatchObject([{ type: 'showFaultReport', id: 2 }, { command: 'stopTraffic' }]);

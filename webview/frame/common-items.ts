@@ -4,6 +4,7 @@ import type { Conductor } from '../store/conductor.ts';
 import { bookmarksOf, isPast } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { speeds, speedText } from './speeds.ts';
+import { isOpen } from '../store/levels.ts';
 
 /** `showMenu` replaces the open menu with another. */
 export function commonItems(
@@ -11,24 +12,24 @@ export function commonItems(
   act: Conductor,
   showMenu: (items: readonly MenuItem[]) => void,
 ): readonly MenuItem[] {
-  const legend = { label: 'Legend', act: () => act.setSwitches({ showsLegend: true }) };
+  const legend = { label: 'Legend', act: act.showLegend };
   const text = {
     label: view.textView ? 'Picture' : 'Text view',
     keys: 'T',
     act: () => act.setTextView(!view.textView),
   };
   const save = { label: 'Save picture…', act: act.savePicture };
-  if (view.showsFilm === true) return [legend, text];
-  if (view.preview !== undefined) return [legend, text, save];
+  if (isOpen(view, 'film')) return [legend, text];
+  if (isOpen(view, 'preview')) return [legend, text, save];
   if (view.lab?.phase !== 'running') return [legend];
   const speed = {
     label: 'Speed…',
     keys: speedText(view.lab.speed),
-    act: () => showMenu(speeds.map((each) => ({ label: speedText(each), act: () => act.setSpeed(each) }))),
+    act: () => showMenu(speeds.map((each) => ({ label: speedText(each), act: () => act.time.setSpeed(each) }))),
   };
   const rare = [
     { label: 'Past requests', keys: '/', act: () => act.showRequests() },
-    ...(isPast(view) ? [] : [{ label: 'Advance ten seconds', keys: 'Shift+→', act: () => act.skip(10_000) }]),
+    ...(isPast(view) ? [] : [{ label: 'Advance ten seconds', keys: 'Shift+→', act: () => act.time.skip(10_000) }]),
     { label: 'Bookmark this moment', keys: 'B', act: act.bookmark },
     { label: 'All bookmarks', act: act.showBookmarks },
     { label: 'Follow selection or last change', keys: 'F', act: act.followSelection },

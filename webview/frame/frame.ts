@@ -9,6 +9,7 @@ import type { FrameLayout } from './frame-layout.ts';
 import { header } from './header.ts';
 import type { Screen } from './screen.ts';
 import styles from './frame.css' with { type: 'text' };
+import { isOpen } from '../store/levels.ts';
 
 export interface FrameContext {
   readonly view: ViewState;
@@ -24,7 +25,7 @@ export function frame(screen: Screen, { view, conductor, layout, width, room }: 
   const { story, explanation } = screen;
   const isExplained = explanation && view.isExplained;
   const explain = html`<kl-explain class=${layout.explain.place} .conductor=${conductor} .view=${view} .content=${explanation} .story=${story}></kl-explain>`;
-  return html`<div class="in-header">${header(screen, view, conductor)}<div class="lesson-room">${lessonStrip(view.showsFilm === true ? undefined : view.lesson, conductor)}</div></div>
+  return html`<div class="in-header">${header(screen, view, conductor)}<div class="lesson-room">${lessonStrip(isOpen(view, 'film') ? undefined : view.lesson, conductor)}</div></div>
     <div class="in-picture">${screen.picture}</div>
     ${isExplained ? explain : nothing}
     <kl-card .conductor=${conductor} .story=${story} .shape=${layout.card} .report=${screen.report} .isExplained=${isExplained} .room=${room}></kl-card>

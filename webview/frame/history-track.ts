@@ -83,7 +83,7 @@ export class HistoryTrack extends ViewElement {
   #mark({ kind, label, labels, timeUs, root, x, width }: PlacedMark) {
     const { conductor } = this;
     const act = () => {
-      if (kind === 'due') conductor.skipTo(timeUs);
+      if (kind === 'due') conductor.time.skipTo(timeUs);
       else if (root === undefined) conductor.lookAt(timeUs);
       else conductor.replays.showAction(root);
     };

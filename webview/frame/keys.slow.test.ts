@@ -45,7 +45,7 @@ test.each([
   [['W'], { isExplained: true }],
   [['w', 'w'], { isExplained: false }],
   [['T'], { textView: true }],
-  [['/'], { requests: { isOpen: true } }],
+  [['/'], { levels: [{ kind: 'requests' }] }],
 ])('%j leads to %j', async (keys, state) => {
   const { view, press } = await bench();
   for (const key of keys) expect(await press(key)).toBe(true);
@@ -54,7 +54,7 @@ test.each([
 
 test('leaves keys to the editor, to fields, to buttons and to parts that have handled them', async () => {
   const { view, press } = await bench();
-  await view.receive({ type: 'lesson', strip: { place: '', title: '', hidesCauses: true } });
+  await view.editorState({ lesson: { place: '', title: '', hidesCauses: true } });
   const taken = [
     await press('x'),
     await press('w'),

@@ -2,6 +2,7 @@
 import type { Conductor } from '../store/conductor.ts';
 import type { ViewState } from '../store/view-state.ts';
 import type { Screen } from './screen.ts';
+import { isOpen } from '../store/levels.ts';
 
 type Shown = Pick<Screen, 'trail' | 'story' | 'explanation' | 'transport'>;
 type Shortcuts = Readonly<Record<string, (() => void) | undefined>>;
@@ -33,7 +34,7 @@ function isTyping(target: EventTarget | null): boolean {
 }
 
 function shortcutsOfFrame(screen: Shown, view: ViewState, conductor: Conductor): Shortcuts {
-  const hasPicture = screen.transport !== undefined || view.preview !== undefined;
+  const hasPicture = screen.transport !== undefined || isOpen(view, 'preview');
   return {
     escape: escapeOf(screen, view, conductor),
     w: screen.explanation && conductor.toggleExplain,
@@ -70,11 +71,11 @@ function shortcutsOfCluster(
   if (transport.plays === 'both runs' || transport.plays === 'film') return ofBar;
   return {
     ...ofBar,
-    ...(shiftKey && { arrowright: () => conductor.skip(10_000) }),
-    s: conductor.skipAhead,
+    ...(shiftKey && { arrowright: () => conductor.time.skip(10_000) }),
+    s: conductor.time.skipAhead,
     b: conductor.bookmark,
-    '[': () => conductor.nextBookmark(-1),
-    ']': () => conductor.nextBookmark(1),
+    '[': () => conductor.time.nextBookmark(-1),
+    ']': () => conductor.time.nextBookmark(1),
     f: conductor.followSelection,
     r: conductor.replay,
     '/': () => conductor.showRequests(),

@@ -14,6 +14,7 @@ import { addStyles } from '../theme/styles.ts';
 import { paintedSvg } from './box-picture.ts';
 import styles from './box-lanes.css' with { type: 'text' };
 import type { Operation } from '../store/operation.ts';
+import { levelOf } from '../store/levels.ts';
 
 @customElement('kl-lanes')
 export class BoxLanes extends ViewElement {
@@ -40,7 +41,7 @@ export class BoxLanes extends ViewElement {
     const folds = this.painted.parts.filter(({ action }) => action?.kind === 'toggle-lanes');
     const [first, last] = [folds[0]?.box, folds.at(-1)?.box];
     if (first === undefined || last === undefined) return nothing;
-    const isUnfolded = this.view.opened?.isUnfolded === true;
+    const isUnfolded = levelOf(this.view, 'box')?.isUnfolded === true;
     const height = Math.max(24, last.y + last.height - first.y);
     return html`<button class="absolute" aria-label="All lanes" aria-expanded=${isUnfolded}
       .style=${`left:${first.x}px;top:${last.y + last.height - height}px;width:${first.width}px;height:${height}px`}
@@ -75,7 +76,7 @@ export class BoxLanes extends ViewElement {
     const id = (target as Element).closest('[data-part]')?.getAttribute('data-part');
     const place = this.painted.parts.find((part) => part.id === id)?.place;
     if (id?.startsWith('limit/')) this.conductor.boxes.whatIfs.choose(place);
-    else if (place !== undefined) this.conductor.boxes.select(this.view.opened?.selected, place);
+    else if (place !== undefined) this.conductor.boxes.select(levelOf(this.view, 'box')?.selected, place);
   };
 
   readonly #down = (event: PointerEvent): void => {

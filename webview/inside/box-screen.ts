@@ -10,7 +10,7 @@ import type { Measure } from '../../lab-cluster/pictures/layout-types.ts';
 import { phrase } from '../frame/evidence.ts';
 import type { ExplainContent, Screen, TimeTrack, Track, Transport } from '../frame/screen.ts';
 import { memo } from '../store/memo.ts';
-import { type OpenedBox, shownComparison } from '../store/opened-box.ts';
+import type { OpenedBox } from '../store/opened-box.ts';
 import { selectedName, shownFlow } from '../store/subject.ts';
 import type { ViewStore } from '../store/view-store.ts';
 import { drawingMeasure } from '../theme/measure.ts';
@@ -27,6 +27,7 @@ import { editScreen } from './what-if/edit-screen.ts';
 import { fieldForm, fieldFormHeight, fieldStory } from './what-if/field-form.ts';
 import { ResultScreens } from './what-if/result-screen.ts';
 import styles from './box-screen.css' with { type: 'text' };
+import { levelOf, shownComparison } from '../store/levels.ts';
 
 const leastPicture = 190;
 /** The lanes get this share of the height, if the picture keeps its least. */
@@ -47,19 +48,20 @@ export class BoxScreens {
     this.#player = new InstantPlayer(update);
     this.#results = new ResultScreens(store, update);
     store.subscribe(() => {
-      const { opened, goal, requests } = store.state;
-      if (opened?.box === undefined || requests.isOpen || opened.whatIf !== undefined || goal.at === 'live')
-        this.#player.stop();
+      const { levels, goal } = store.state;
+      if (levels.at(-1)?.kind !== 'box' || goal.at === 'live') this.#player.stop();
     });
   }
 
   /** Undefined until the data of the box has arrived. */
   screenOf(context: ScreenContext): Screen | undefined {
     const { view } = context;
-    const { opened, triedEdit } = view;
-    if (triedEdit !== undefined) return editScreen(context, triedEdit, this.#results);
+    const trial = levelOf(view, 'trial');
+    if (trial !== undefined) return editScreen(context, trial, this.#results);
+    const opened = levelOf(view, 'box');
     if (opened?.box === undefined) return undefined;
-    const { box, whatIf } = opened;
+    const { box } = opened;
+    const whatIf = levelOf(view, 'whatIf');
     const trail = boxTrail(context, box);
     const comparison = shownComparison(view);
     if (whatIf && comparison)
@@ -86,9 +88,10 @@ export class BoxScreens {
     };
   }
 
-  #picture(context: ScreenContext, box: Box, { selected, isMissing, isUnfolded, whatIf }: OpenedBox, lanes: Lanes) {
+  #picture(context: ScreenContext, box: Box, { selected, isMissing, isUnfolded }: OpenedBox, lanes: Lanes) {
     const { view, conductor, size } = context;
     const { width, height } = size;
+    const whatIf = levelOf(view, 'whatIf');
     const measure = drawingMeasure();
     const most = Math.max(leastLanes, Math.min(Math.round(height * lanesShare), height - leastPicture));
     const paintedLanes = paintLanes(lanes, { width, height: most, measure, isUnfolded });
@@ -138,7 +141,7 @@ export class BoxScreens {
       player.stop();
       const before = instantsOf(lanes).findLast((atUs) => atUs < lanes.atUs);
       if (before !== undefined) conductor.lookAt(before);
-      else if (view.opened?.isMissing !== true) conductor.replays.moveByRevision(-1);
+      else if (levelOf(view, 'box')?.isMissing !== true) conductor.replays.moveByRevision(-1);
     };
     if (view.goal.at === 'live') return { ...transportOf(context), previous };
     player.advance = () =>

@@ -9,6 +9,7 @@ import { OUTCOME } from '../store/facts.ts';
 import { markedText, plainText } from '../store/steps.ts';
 import { currentStep, shownFlow } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
+import { levelOf } from '../store/levels.ts';
 
 const tones = { plain: 'plain', assumed: 'plain', waiting: 'waiting', bad: 'bad' } as const;
 const states = { assumed: 'assumed', waiting: 'waiting', bad: 'failing' } as const;
@@ -16,7 +17,7 @@ const states = { assumed: 'assumed', waiting: 'waiting', bad: 'failing' } as con
 export function boxStory(view: ViewState, box: Box): Story {
   const { point, title } = box;
   const { icon, ink } = badgeOf(point);
-  if (view.opened?.isMissing === true) {
+  if (levelOf(view, 'box')?.isMissing === true) {
     const sentence = markedText(['The cluster has no record of ', { strong: title }, ' at this moment.']);
     return {
       tone: 'plain',
@@ -39,7 +40,7 @@ export function boxStory(view: ViewState, box: Box): Story {
 
 export function replayedStep(view: ViewState): FlowStep | undefined {
   const object = shownFlow(view)?.workload?.object;
-  return object !== undefined && object === view.opened?.box?.address.name ? currentStep(view) : undefined;
+  return object !== undefined && object === levelOf(view, 'box')?.box?.address.name ? currentStep(view) : undefined;
 }
 
 /** The step with which the replay begins also says how the action ended. */

@@ -3,10 +3,11 @@ import type { Box } from '../../lab-cluster/pictures/inside/box.ts';
 import type { Crumb } from '../frame/screen.ts';
 import type { MenuItem } from '../menus/menu-list.ts';
 import { replayCrumbs, type ScreenContext } from '../screens/screen-parts.ts';
+import { isOpen, levelOf } from '../store/levels.ts';
 
 export function boxTrail(context: ScreenContext, { title, address, choices = [] }: Box): readonly Crumb[] {
   const { boxes } = context.conductor;
-  const { via, whatIf } = context.view.opened ?? {};
+  const via = levelOf(context.view, 'box')?.via;
   const own: Crumb = {
     label: title,
     leave: via === undefined ? boxes.close : () => boxes.open(via.address),
@@ -21,7 +22,7 @@ export function boxTrail(context: ScreenContext, { title, address, choices = [] 
     ...(via === undefined ? [] : [{ label: via.label, leave: boxes.close }]),
     own,
     ...(address.isLinux ? [{ label: 'Linux', leave: () => boxes.open({ ...address, isLinux: false }) }] : []),
-    ...(whatIf === undefined ? [] : [{ label: 'What if', leave: boxes.whatIfs.close }]),
+    ...(isOpen(context.view, 'whatIf') ? [{ label: 'What if', leave: boxes.whatIfs.close }] : []),
   ];
 }
 

@@ -37,6 +37,6 @@ export function knownBody(
     <div class="report-section"><h2>How it got there</h2><ol class="report-facts">${ofHops}</ol></div>
     ${databases.length === 0 ? nothing : named}
     <div class="report-buttons">
-      <button class="bar-button filled primary report-button" @click=${() => conductor.watchRequest(walk)}>${icon('play', 'size-14')}Watch the request</button>
+      <button class="bar-button filled primary report-button" @click=${() => conductor.paths.play(walk)}>${icon('play', 'size-14')}Watch the request</button>
       <button class="link" data-manual="use/open-app#if-kubelab-cant-run-your-image">How do I see the real page?</button></div>`;
 }

@@ -34,9 +34,12 @@ const MAX_LINE_LENGTH = 48;
 /** A longer beginning of a finding reads as a sentence, not as its heading. */
 const MAX_HEADING = 90;
 
-export function resultBody({ state, isOutdated, isDeleted, command }: FolderResult, context: ResultContext): unknown {
+export function resultBody(folder: FolderResult, context: ResultContext): unknown {
+  const { state, isDeleted, command } = folder;
+  const isOutdated = folder.isOutdated || folder.isOvertaken === true;
   if (isDeleted) return againRow('Apply the folder again to bring it back.', context.conductor);
-  const again = isOutdated ? againRow('This result is for the files as they were before.', context.conductor) : nothing;
+  const before = folder.isOutdated ? 'the files as they were' : 'the cluster as it was';
+  const again = isOutdated ? againRow(`This result is for ${before} before.`, context.conductor) : nothing;
   if (state.type === 'checking') return again;
   if (state.type === 'untried')
     return html`${again}<p class="report-lead report-quiet">${prose(state.reason)}</p>${otherParts(context)}`;

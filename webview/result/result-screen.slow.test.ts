@@ -65,7 +65,7 @@ function folderWith(part: Partial<ProjectResult>, isOutdated = false): FolderRes
 
 async function open(result: FolderResult, rows: Partial<ClusterPicture> = {}, options: ViewOptions = {}) {
   const view = await openView(withPicture(smallScene, rows), { width: 510, height: 660, tab: 'none', ...options });
-  await view.receive({ type: 'folderResult', result });
+  await view.editorState({ result });
   if (options.saved === undefined) await view.receive({ type: 'showResult' });
   view.sent();
   return view;
@@ -80,7 +80,7 @@ test('without findings, Open has the blue button, and the card names the retired
   expect(texts('.report-body').join()).toMatch(/must provide.*ingress-nginx was retired.*can’t run shop\/web:1/s);
   await click(button('Open'));
   expect(view.sent()).toEqual([{ type: 'enter', command: 'openApp', object: entrance.object, entrance }]);
-  await view.receive({ type: 'waitingToOpen', text: 'Waiting for the pods of web to start…' });
+  await view.editorState({ waitingToOpen: 'Waiting for the pods of web to start…' });
   expect(texts('.card [role=status]').join()).toContain('Waiting for the pods of web');
 });
 
@@ -164,9 +164,6 @@ test.each([
 ])('a page that is loaded again shows the known route only if it did before: %s', async (showsKnown, expected) => {
   const view = await open(folderWith({}), {}, { saved: { showsResult: true, showsKnown } });
   const route = { workload: 'web', image: 'shop/web:1', port: 3000, hops: [], databases: [] };
-  await view.receive({
-    type: 'known',
-    known: { title: 'web', route, lines: { hops: [], databases: [] }, walk: walkOf([]) },
-  });
+  await view.editorState({ known: { title: 'web', route, lines: { hops: [], databases: [] }, walk: walkOf([]) } });
   expect(sentence()).toBe(expected);
 });

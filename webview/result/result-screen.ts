@@ -8,6 +8,7 @@ import { knownBody, knownStory } from './known-card.ts';
 import { resultBody } from './result-card.ts';
 import { knownExplanation, resultExplanation } from './result-explanation.ts';
 import { otherProblems, resultStory } from './result-story.ts';
+import { isOpen } from '../store/levels.ts';
 
 /** `screen` is what the view would show without a result. `isTall`: a report stands beside the picture. */
 export function withResult(screen: Screen, context: ScreenContext, isTall: boolean): Screen {
@@ -47,18 +48,17 @@ export function withResult(screen: Screen, context: ScreenContext, isTall: boole
 }
 
 function crumbsOf({ view, conductor }: ScreenContext): readonly Crumb[] {
-  return openReports(view).map((level) =>
-    level === 'result'
-      ? { label: folderLabel(view.result?.title ?? ''), leave: () => conductor.setSwitches({ showsResult: false }) }
-      : { label: view.known?.title ?? '', leave: () => conductor.setSwitches({ showsKnown: false }) },
-  );
+  return openReports(view).map((kind) => ({
+    label: kind === 'result' ? folderLabel(view.result?.title ?? '') : (view.known?.title ?? ''),
+    leave: () => conductor.leave(kind),
+  }));
 }
 
 /** At rest, the way back is the card's button. Elsewhere it is under ⋯. */
 function withWayBack(screen: Screen, { view, conductor }: ScreenContext, title: string): Screen {
   const label = `Result of ${title}`;
   const { story, trail, menu } = screen;
-  if (view.preview !== undefined || !view.hasPicture) return screen;
+  if (isOpen(view, 'preview') || !view.hasPicture) return screen;
   if (trail.length > 0 || story.isSelection || story.problem !== undefined || story.tone === 'bad')
     return { ...screen, menu: [{ label, act: conductor.showResult }, ...menu] };
   return { ...screen, story: { ...story, offers: [{ label, icon: 'text', do: 'showResult' }, ...story.offers] } };

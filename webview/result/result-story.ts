@@ -21,9 +21,14 @@ export function otherProblems(view: ViewData, findings: readonly ResultFinding[]
   );
 }
 
-export function resultStory({ state, isOutdated, isDeleted }: FolderResult, others: readonly Notice[]): Story {
+export function resultStory(
+  { state, isOutdated, isDeleted, isOvertaken }: FolderResult,
+  others: readonly Notice[],
+): Story {
   if (isOutdated) return story('plain', { icon: 'edit' }, 'Your files have changed.');
   if (isDeleted) return story('plain', { icon: 'file' }, 'Your app, or a part of it, is no longer in the cluster.');
+  if (isOvertaken)
+    return story('plain', { icon: 'clock' }, 'This result is out of date, because you’ve changed the cluster since.');
   if (state.type === 'checking')
     return story('plain', { icon: 'clock' }, 'Your files are applied. We’re checking whether they work…');
   if (state.type === 'untried')

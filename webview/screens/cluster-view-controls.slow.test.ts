@@ -62,14 +62,14 @@ test('a click selects an object or a component, and a double click opens the YAM
     selected.push([selectedName(view.state), diagram('selected')]);
   }
   expect(selected).toEqual([the.NEW_POD, 'kube-scheduler', 'kube-scheduler'].map((name) => [name, name]));
-  expect(view.sent()).toEqual(['selected', 'openYaml'].map((type) => ({ type, object: the.NEW_POD })));
+  expect(view.sent()).toEqual(['noteSelection', 'openYaml'].map((type) => ({ type, object: the.NEW_POD })));
 });
 
 test('a double click opens the YAML of a node that has moved away after the first click', async () => {
   const view = await openView(the.smallScene, LOW);
   await click('[data-object="nodes/node-2"]', { detail: 1 });
   for (const type of ['click', 'dblclick']) await fire(`[data-object="${the.NEW_POD}"]`, type, { detail: 2 });
-  expect(view.sent()).toEqual(['selected', 'openYaml'].map((type) => ({ type, object: 'nodes/node-2' })));
+  expect(view.sent()).toEqual(['noteSelection', 'openYaml'].map((type) => ({ type, object: 'nodes/node-2' })));
 });
 
 describe('a lesson', () => {
@@ -77,9 +77,8 @@ describe('a lesson', () => {
 
   test('has a strip that opens it and takes the answer to its question', async () => {
     const view = await openView(the.smallScene, LOW);
-    await view.receive({
-      type: 'lesson',
-      strip: { ...strip, question: { ask: 'Who creates `pods`?', choices: ['You', 'A controller'] } },
+    await view.editorState({
+      lesson: { ...strip, question: { ask: 'Who creates `pods`?', choices: ['You', 'A controller'] } },
     });
     expect(texts('.lesson-strip legend,.lesson-strip label')).toEqual(['Who creates pods?', 'You', 'A controller']);
     await click('.lesson-task');
@@ -91,7 +90,7 @@ describe('a lesson', () => {
       0,
     ]);
     measure(find('.lesson-room'), { offsetHeight: 100 });
-    await view.receive({ type: 'lesson', strip });
+    await view.editorState({ lesson: strip });
     await view.resize(600, 400);
     expect([texts('form'), diagram('height')]).toEqual([[], 176]);
   });
@@ -101,7 +100,7 @@ describe('a lesson', () => {
       withPicture(the.smallScene, { faults: [the.fault(1, 'slow', { machines: ['node-1'] })] }),
       LOW,
     );
-    await view.receive({ type: 'lesson', strip: { ...strip, hidesCauses: true } });
+    await view.editorState({ lesson: { ...strip, hidesCauses: true } });
     await press('w');
     await click(button('More'));
     expect([parts(), diagram('hidesCauses'), texts('main')[0]?.includes('slow')]).toEqual([
@@ -118,7 +117,7 @@ describe('a lesson', () => {
     await click(button('Previous'));
     const seen = [revealing()];
     for (const act of [
-      () => view.receive({ type: 'lesson', strip: { ...strip, hidesCauses: true } }),
+      () => view.editorState({ lesson: { ...strip, hidesCauses: true } }),
       () => view.resize(1300, 800),
       () => press('t'),
     ]) {
@@ -130,7 +129,7 @@ describe('a lesson', () => {
 
   test('names the parts that it has taught, until the user asks for all', async () => {
     const view = await openView(the.smallScene, LOW);
-    await view.receive({ type: 'lesson', strip: { ...strip, taught: ['kubectl', 'api'] } });
+    await view.editorState({ lesson: { ...strip, taught: ['kubectl', 'api'] } });
     expect([texts('.card dt'), diagram('taught')]).toEqual([
       ['kubectl', 'API server'],
       ['kubectl', 'api'],

@@ -2,10 +2,12 @@
 import { expect, test, vi } from 'vitest';
 import { HostedLab } from '../../lab-cluster/testing/fixtures/hosted-lab.ts';
 import { deploymentRequest, serviceRequest } from '../dev/live-lab.ts';
-import type { FromView, ToView } from '../protocol.ts';
+import type { LabCall } from '../extension-api.ts';
+import type { ToView } from '../protocol.ts';
 import { button, click, enter, fire, pass, press, texts } from '../testing/browser.ts';
 import { choose, offered } from '../testing/frame.ts';
 import { openViewOf } from '../testing/open-view.ts';
+import { levelOf } from '../store/levels.ts';
 
 async function openOnCluster() {
   const lab = new HostedLab();
@@ -20,16 +22,8 @@ async function openOnCluster() {
       if (message.event === 'picture') send({ type: 'picture', delta: message.delta, cursor: message.cursor });
     }
   };
-  const answer = (id: number, result: Promise<unknown>) =>
-    result.then(
-      (value) => (passOn(), send({ type: 'result', id, result: value })),
-      (error: Error) => send({ type: 'error', id, error: error.message }),
-    );
-  const postMessage = (message: FromView) => {
-    if (message.type === 'ready') passOn();
-    if (message.type === 'call') void answer(message.id, lab.send(message.method, message.params));
-  };
-  const view = await openViewOf(() => ({ postMessage, getState: () => undefined, setState: () => undefined }), {
+  const call = ({ method, params }: LabCall) => lab.send(method, params).finally(passOn);
+  const view = await openViewOf(() => ({ api: { call }, start: passOn, send }), {
     width: 600,
     height: 700,
   });
@@ -129,7 +123,7 @@ test('a pod opens, shows the line of a part, runs an action, stays open after it
   expect(await crumb()).toMatch(/^Pod web-/);
   await click('.box-part[data-id="container/main"]');
   expect(view.sent()).toMatchObject([
-    { type: 'boxShown', address: { kind: 'pod', name: `default/${name}` } },
+    { type: 'noteBox', address: { kind: 'pod', name: `default/${name}` } },
     {
       type: 'showField',
       place: { object: 'deployments/default/web', path: ['spec', 'template', 'spec', 'containers', 0] },
@@ -139,13 +133,13 @@ test('a pod opens, shows the line of a part, runs an action, stays open after it
   await click(button('Kill', '.card'));
   expect(view.asked('cardAction'), 'a double click acts once').toHaveLength(1);
   await wait(20_000);
-  expect(view.state.opened?.box).toMatchObject({ restarts: 1 });
+  expect(levelOf(view.state, 'box')?.box).toMatchObject({ restarts: 1 });
   await apply({ method: 'DELETE', path: `/api/v1/namespaces/default/pods/${name}` }, 40_000);
-  expect(view.state.opened).toMatchObject({ isMissing: false, box: { name, life: 'deleted' } });
+  expect(levelOf(view.state, 'box')).toMatchObject({ isMissing: false, box: { name, life: 'deleted' } });
   await press('ArrowLeft');
   await wait();
   const { goal } = view.state;
-  expect(goal).toEqual({ at: 'past', timeUs: view.state.opened?.box?.atUs });
+  expect(goal).toEqual({ at: 'past', timeUs: levelOf(view.state, 'box')?.box?.atUs });
   expect(await offered()).toContain('Continue from here');
   view.conductor.savePicture();
   const pictures = [{ kind: 'inside', svg: expect.stringContaining(`Pod ${name}</title>`) }];
@@ -182,7 +176,7 @@ test('each step of a replay opens the box in which it happens, at its moment', a
     if (texts('.main-button')[0] !== 'Look Inside') continue;
     await click('.main-button');
     titles.push(await crumb());
-    const { box } = view.state.opened ?? {};
+    const { box } = levelOf(view.state, 'box') ?? {};
     expect(view.state.goal).toEqual({ at: 'past', timeUs: atUs });
     // A controller goes on to the end of the step's pass.
     expect(box).toMatchObject(box?.kind === 'controller' ? { compare: { tally: { have: 0 } } } : { atUs });
@@ -195,19 +189,19 @@ test("a task's box opens once it exists, and only once; a drill has none", async
   const { view, apply, crumb } = await withPod();
   const box = { kind: 'pod', name: '', follows: 'deployments/default/shop' } as const;
   const strip = { place: 'Task 1', title: 'Run it', hidesCauses: false, box };
-  await view.receive({ type: 'lesson', strip });
+  await view.editorState({ lesson: strip });
   expect([await crumb(), view.state.problem]).toEqual(['', '']);
   await apply(deploymentRequest('shop', 1), 2000);
   expect(await crumb()).toMatch(/^Pod shop-/);
   await press('Escape');
-  await view.receive({ type: 'lesson', strip: { ...strip, isPageVisible: true } });
+  await view.editorState({ lesson: { ...strip, isPageVisible: true } });
   expect(await crumb()).toBe('');
   await view.receive({ type: 'showBox', box: 'kubelet/node-1' });
   expect(await crumb()).toBe('node-1');
   await view.receive({ type: 'showBox', box: 'pods/default/none' });
-  expect([await crumb(), view.state.opened?.address.name]).toEqual(['node-1', 'node-1']);
+  expect([await crumb(), levelOf(view.state, 'box')?.address.name]).toEqual(['node-1', 'node-1']);
   expect(view.state.problem).toContain('There is no pod to open');
-  await view.receive({ type: 'lesson', strip: { ...strip, hidesCauses: true } });
+  await view.editorState({ lesson: { ...strip, hidesCauses: true } });
   await view.receive({ type: 'showBox', box });
   expect([await crumb(), texts('kl-open')]).toEqual(['', []]);
 });

@@ -33,6 +33,9 @@ import type { ScreenContext } from './screen-parts.ts';
 import { architecture, previewScreen, tabScreen } from './tab-screen.ts';
 import { withWaysToFilm } from './with-film.ts';
 import styles from './cluster-view.css' with { type: 'text' };
+import { shownFilm } from '../store/film-link.ts';
+import { withLastTrial } from './with-last-trial.ts';
+import { isOpen, levelOf, previewOf } from '../store/levels.ts';
 
 @customElement('kl-cluster-view')
 export class ClusterView extends ViewElement {
@@ -109,7 +112,7 @@ export class ClusterView extends ViewElement {
 
   protected override render() {
     const view = this.store.state;
-    if (!this.hasElements && (view.hasPicture || view.preview !== undefined)) {
+    if (!this.hasElements && (view.hasPicture || isOpen(view, 'preview'))) {
       this.#loadElements();
       return noChange;
     }
@@ -130,7 +133,7 @@ export class ClusterView extends ViewElement {
 
   /** The elements inside are drawn before the next task. */
   protected override updated(): void {
-    const { subject } = this.store.state.opened?.box ?? {};
+    const { subject } = levelOf(this.store.state, 'box')?.box ?? {};
     const left = subject === undefined ? this.#boxSubject : undefined;
     this.#boxSubject = subject && ('object' in subject ? subject.object : subject.component);
     setTimeout(() =>
@@ -140,7 +143,7 @@ export class ClusterView extends ViewElement {
 
   #layOut() {
     const view = this.store.state;
-    const isBrief = hidesExplanations(view) || view.showsLegend || view.requests.isOpen;
+    const isBrief = hidesExplanations(view) || isOpen(view, 'legend', 'requests');
     const isReport = shownReport(view) !== undefined;
     const layOut = (isExplained: boolean) => {
       const layout = layOutFrame({
@@ -149,11 +152,11 @@ export class ClusterView extends ViewElement {
         isExplained,
         isBrief,
         isReport,
-        isFilm: view.showsFilm === true,
+        isFilm: isOpen(view, 'film'),
       });
       const context = { view, conductor: this.conductor, size: layout.picture, explainWidth: layout.explain.width };
-      const own = withPage(withWaysToFilm(this.#screenOf(context), context), context);
-      const screen = view.showsFilm === true ? own : withResult(own, context, layout.card === 'report beside');
+      const own = withPage(withLastTrial(withWaysToFilm(this.#screenOf(context), context), context), context);
+      const screen = isOpen(view, 'film') ? own : withResult(own, context, layout.card === 'report beside');
       return { layout, screen: { ...screen, story: this.#keepStory(screen.story) } };
     };
     const result = layOut(view.isExplained);
@@ -162,10 +165,11 @@ export class ClusterView extends ViewElement {
 
   #screenOf(context: ScreenContext): Screen {
     const { view, size } = context;
-    const film =
-      view.showsFilm === true && view.film ? this.#loadedScreens()?.film.screenOf(context, view.film) : undefined;
+    const shown = shownFilm(view);
+    const film = shown && this.#loadedScreens()?.film.screenOf(context, shown);
     if (film !== undefined) return film;
-    if (view.preview !== undefined) return previewScreen(context, view.preview, this.themeVersion);
+    const preview = previewOf(view);
+    if (preview !== undefined) return previewScreen(context, preview, this.themeVersion);
     if (view.lab?.phase === 'running' && view.hasPicture)
       return this.#innerScreen(context) ?? tabScreen(context, this.themeVersion);
     return startScreen(
@@ -177,7 +181,7 @@ export class ClusterView extends ViewElement {
   #innerScreen(context: ScreenContext): Screen | undefined {
     const { view } = context;
     const request = shownRequest(view);
-    if ((view.triedEdit ?? view.opened ?? request) === undefined || view.lesson?.hidesAnswer === true) return undefined;
+    if ((request === undefined && !isOpen(view, 'box', 'trial')) || view.lesson?.hidesAnswer === true) return undefined;
     const screens = this.#loadedScreens();
     return screens?.box.screenOf(context) ?? (request && screens?.request.screenOf(context, request));
   }
@@ -199,7 +203,7 @@ export class ClusterView extends ViewElement {
   }
 
   readonly #step = ({ detail }: CustomEvent<{ number: number }>) => this.conductor.goToStep(detail.number);
-  readonly #skip = ({ detail }: CustomEvent<{ atUs: number }>) => this.conductor.skipTo(detail.atUs);
+  readonly #skip = ({ detail }: CustomEvent<{ atUs: number }>) => this.conductor.time.skipTo(detail.atUs);
   readonly #deselect = () => this.conductor.select(undefined);
   readonly #everyMessage = ({ detail }: CustomEvent<{ isShown: boolean }>) =>
     this.conductor.setSwitches({ showsEveryMessage: detail.isShown });

@@ -4,6 +4,7 @@ import { clockChip } from '../frame/clock.ts';
 import type { Screen } from '../frame/screen.ts';
 import type { Story } from '../frame/story.ts';
 import type { ScreenContext } from './screen-parts.ts';
+import { isOpen } from '../store/levels.ts';
 
 /** `picture` is absent in the first paint. */
 export function startScreen(story: Story, picture: unknown = nothing): Screen {
@@ -29,22 +30,17 @@ export function withPage(screen: Screen, { view, conductor }: ScreenContext): Sc
     explanation: undefined,
     menu: [],
   });
-  const { requests, lab } = view;
-  if (view.showsLegend) {
+  const { requestSearch, lab } = view;
+  if (isOpen(view, 'legend')) {
     if (customElements.get('kl-legend') === undefined) void import('../application/legend-page.ts');
     const legend = html`<kl-legend .chipOf=${sampleChip}></kl-legend>`;
-    return page(
-      'Legend',
-      () => conductor.setSwitches({ showsLegend: false }),
-      legend,
-      'All pictures use these words, marks and shapes.',
-    );
+    return page('Legend', () => conductor.leave('legend'), legend, 'All pictures use these words, marks and shapes.');
   }
-  if (!requests.isOpen) return screen;
-  const list = html`<kl-requests .conductor=${conductor} .search=${requests.search} .news=${`${lab?.revision} ${lab?.newest}`}></kl-requests>`;
+  if (!isOpen(view, 'requests') || lab?.phase !== 'running') return screen;
+  const list = html`<kl-requests .conductor=${conductor} .search=${requestSearch} .news=${`${lab.revision} ${lab.newest}`}></kl-requests>`;
   return page(
     'Past requests',
-    conductor.closeRequests,
+    () => conductor.leave('requests'),
     list,
     'These requests reached the API server. Choose one to see who sent it, and why.',
   );

@@ -28,13 +28,13 @@ export function replayClock(timeUs: number, lab: ViewState['lab']): Clock {
 }
 
 export function transportOf({ view, conductor }: ScreenContext): Transport {
-  const { isReplay } = conductor;
+  const { isReplay } = conductor.time;
   return {
     plays: isReplay ? 'replay' : 'cluster',
     isPlaying: isReplay ? view.playing : view.lab?.paused === false,
-    previous: conductor.stepBack,
-    playOrPause: conductor.playOrPause,
-    next: conductor.stepForward,
+    previous: conductor.time.stepBack,
+    playOrPause: conductor.time.playOrPause,
+    next: conductor.time.stepForward,
     toNow: conductor.returnToLive,
   };
 }

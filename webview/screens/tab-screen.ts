@@ -84,7 +84,7 @@ export function previewScreen(
   };
   const isSelection = view.subject.kind === 'preview' && view.subject.selected !== '';
   return {
-    trail: [{ label: `Preview of ${title}`, leave: conductor.closePreview }],
+    trail: [{ label: `Preview of ${title}`, leave: () => conductor.leave('preview') }],
     clock: { kind: 'files' },
     picture: tabPicture(context, themeVersion),
     story: { ...story, isSelection, offers: objectCount === 0 ? story.offers : [apply, ...story.offers] },

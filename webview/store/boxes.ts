@@ -3,10 +3,11 @@ import type { BoxAddress, ManifestPlace, CardAction } from '../../lab-cluster/pi
 import type { Box } from '../../lab-cluster/pictures/inside/box.ts';
 import type { HostLink } from './host-link.ts';
 import type { ViewStore } from './view-store.ts';
-import { type OpenedBox, shownComparison } from './opened-box.ts';
+import type { OpenedBox } from './opened-box.ts';
 import { shownRequest } from './shown-request.ts';
-import { clusterNow } from './reduce.ts';
+import { clusterNow } from './reduce-subject.ts';
 import { WhatIfs } from './what-ifs.ts';
+import { levelOf, shownComparison } from './levels.ts';
 
 /** While only the clock moves, the view asks this often at most. */
 const MIN_PAUSE_MS = 200;
@@ -53,12 +54,12 @@ export class Boxes {
     this.#store.dispatch({ do: 'openBox', address });
   };
 
-  readonly close = (): void => this.#store.dispatch({ do: 'openBox', address: undefined });
+  readonly close = (): void => this.#store.dispatch({ do: 'leave', kind: 'box' });
 
   /** A failure closes the box or the request. The next one tries again. */
   async loadCode<Code>(load: CodeLoader<Code>): Promise<Code> {
     try {
-      return (await (this.#code ??= load(() => this.#host.readBoxScript()))) as Code;
+      return (await (this.#code ??= load(() => this.#host.extension.readBoxScript()))) as Code;
     } catch (error) {
       this.#code = undefined;
       this.whatIfs.closeEdit();
@@ -75,34 +76,38 @@ export class Boxes {
   }
 
   select(selected: string | undefined, place?: ManifestPlace): void {
-    this.#store.dispatch({ do: 'box', part: { selected } });
-    if (place !== undefined) this.#host.send({ type: 'showField', place, purpose: 'look' });
+    this.#store.dispatch({ do: 'changeLevel', kind: 'box', part: { selected } });
+    if (place !== undefined) this.#host.extension.showField({ place, purpose: 'look' });
   }
 
   setLanes(part: Pick<OpenedBox, 'isUnfolded' | 'heldScale'>): void {
-    this.#store.dispatch({ do: 'box', part });
+    this.#store.dispatch({ do: 'changeLevel', kind: 'box', part });
   }
 
   cardAction(cardAction: CardAction): void {
-    const box = this.#store.state.opened?.box;
+    const box = this.#opened?.box;
     if ('skipToUs' in cardAction) this.#effects.skipTo(cardAction.skipToUs);
     else if ('open' in cardAction) this.open(cardAction.open);
-    else if ('edit' in cardAction) this.#host.send({ type: 'showField', place: cardAction.edit, purpose: 'edit' });
+    else if ('edit' in cardAction) this.#host.extension.showField({ place: cardAction.edit, purpose: 'edit' });
     else if ('command' in cardAction)
-      this.#host.send({ type: 'enter', object: cardAction.object, command: cardAction.command });
-    else if ('describeImage' in cardAction) this.#host.send({ type: 'describeImage', image: cardAction.describeImage });
+      this.#host.extension.enter({ object: cardAction.object, command: cardAction.command });
+    else if ('describeImage' in cardAction) this.#host.extension.describeImage({ image: cardAction.describeImage });
     else if (box !== undefined && !this.#isPoking) {
       // The action is for the object on screen, also if the controller has moved on to another.
       const address =
         'follows' in box && box.follows !== undefined ? { ...box.address, follows: box.follows } : box.address;
       this.#isPoking = true;
       // The user wants to see what happens to this pod, also if a lesson would move on to its successor.
-      if (address.kind === 'pod') this.#store.dispatch({ do: 'box', part: { address } });
+      if (address.kind === 'pod') this.#store.dispatch({ do: 'changeLevel', kind: 'box', part: { address } });
       this.#host
         .call('cardAction', { address, label: cardAction.label, ...this.#moment })
         .catch(this.#effects.fail)
         .finally(() => (this.#isPoking = false));
     }
+  }
+
+  get #opened(): OpenedBox | undefined {
+    return levelOf(this.#store.state, 'box');
   }
 
   get #moment(): { readonly timeUs?: number } {
@@ -111,7 +116,8 @@ export class Boxes {
   }
 
   #refresh(): void {
-    const { opened, lab, goal, picture } = this.#store.state;
+    const { lab, goal, picture } = this.#store.state;
+    const opened = this.#opened;
     this.#report(opened?.box?.kind === 'container' ? undefined : opened?.box?.address);
     if (opened === undefined) this.#asked.wish = '';
     if (shownComparison(this.#store.state) !== undefined) return;
@@ -128,7 +134,7 @@ export class Boxes {
       .then((box) => this.#take(address, box ?? undefined))
       .catch((error: unknown) => {
         // A cluster that stops or turns into a drill closes the box itself.
-        if (this.#store.state.opened?.address !== address || opened.isOfLesson === true) return;
+        if (this.#opened?.address !== address || opened.isOfLesson === true) return;
         // The user cannot close a box that is not on screen.
         if (opened.box === undefined) this.close();
         this.#effects.fail(error);
@@ -145,19 +151,20 @@ export class Boxes {
   }
 
   #take(asked: BoxAddress, box: Box | undefined): void {
-    const { opened } = this.#store.state;
+    const opened = this.#opened;
     if (opened?.address !== asked) return;
     const shown = opened.box?.address;
     if (box === undefined && (shown?.kind !== asked.kind || shown.name !== asked.name) && opened.isOfLesson !== true) {
-      this.#store.dispatch({ do: 'openBox', address: shown });
+      if (shown === undefined) this.close();
+      else this.#store.dispatch({ do: 'openBox', address: shown });
       if (opened.isRestored !== true) this.#effects.fail(`There is no ${asked.kind} to open at this moment.`);
       return;
     }
-    if (box === undefined) return this.#store.dispatch({ do: 'box', part: { isMissing: true } });
+    if (box === undefined) return this.#store.dispatch({ do: 'changeLevel', kind: 'box', part: { isMissing: true } });
     const { name } = box.address;
     // The cluster chooses a pod or a controller only once.
     const address = opened.isOfLesson === true || asked.name === name ? asked : box.address;
-    this.#store.dispatch({ do: 'box', part: { address, box, isMissing: false } });
+    this.#store.dispatch({ do: 'changeLevel', kind: 'box', part: { address, box, isMissing: false } });
   }
 
   /** A shared link opens at this box. It does not hold the containers of the computer. */
@@ -166,7 +173,7 @@ export class Boxes {
     const text = JSON.stringify(address);
     if (text === this.#reported) return;
     this.#reported = text;
-    this.#host.send({ type: 'boxShown', address });
+    this.#host.extension.noteBox({ address });
   }
 }
 

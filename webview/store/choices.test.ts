@@ -10,6 +10,7 @@ import { componentChoices } from './fault-choices.ts';
 import { withFaults } from '../../lab-cluster/explain/view-model/architecture/with-faults.ts';
 import { objectChoices } from './object-choices.ts';
 import type { ObjectChoice } from './user-actions.ts';
+import { isOpen } from './levels.ts';
 
 test('each action of an object or a component sends its command to the extension', async () => {
   const view = await connect(the.smallScene, { answers: { packet: () => the.walkOf([]) } });
@@ -54,7 +55,7 @@ test('each action of an object or a component sends its command to the extension
     const lines = choices.map(({ label, act }) => {
       act();
       const sent = view.sent().map(({ type, ...rest }) => `${type} ${JSON.stringify(Object.values(rest))}`);
-      return `${label} → ${[...sent, ...view.asked()].join() || JSON.stringify(view.state.requests)}`;
+      return `${label} → ${[...sent, ...view.asked()].join() || JSON.stringify({ isOpen: isOpen(view.state, 'requests'), search: view.state.requestSearch })}`;
     });
     story.add(title, lines);
   }

@@ -68,7 +68,9 @@ describe('the state of the cluster in words', () => {
     const rejection = { source: 'web.yaml', line: 7, sentence: why, after: 1, isEdited: true };
     const rejected = { ...initialState, ...stateWith({ episode: episodeOf(422), rejection }) };
     expect(
-      [rejected, reduce(rejected, { do: 'rejection', rejection: undefined })].map((state) => refusals(state).length),
+      [rejected, reduce(rejected, { do: 'editorState', changes: { rejection: undefined } })].map(
+        (state) => refusals(state).length,
+      ),
     ).toEqual([1, 0]);
   });
 

@@ -46,7 +46,8 @@ async function after(view: View, ...actions: readonly (() => unknown)[]): Promis
 describe('steps', () => {
   test('go back from the last one to the first, and forward to the live cluster', async () => {
     const view = await open();
-    const { stepBack, stepForward, goToStep } = view.conductor;
+    const { goToStep } = view.conductor;
+    const { stepBack, stepForward } = view.conductor.time;
     const seen = await after(view, stepBack, stepBack, stepForward, stepForward, () => goToStep(1), stepBack);
     expect([seen, view.asked()]).toEqual([['step 5', 'step 4', 'step 5', 'cluster-now', 'step 1', 'step 1'], []]);
     expect(await after(view, () => view.conductor.lookAt(1), stepForward)).toEqual(['cluster-past', 'cluster-past']);
@@ -55,15 +56,18 @@ describe('steps', () => {
 
   test('tell the extension when their replay begins and ends', async () => {
     const view = await open();
-    await after(view, view.conductor.replay, view.conductor.stepForward);
-    expect(view.sent().filter(({ type }) => type === 'replay')).toEqual(
-      [true, false].map((isPlaying) => ({ type: 'replay', isPlaying })),
+    await after(view, view.conductor.replay, view.conductor.time.stepForward);
+    expect(view.sent().filter(({ type }) => type === 'noteReplay')).toEqual(
+      [true, false].map((isPlaying) => ({ type: 'noteReplay', isPlaying })),
     );
   });
 
   test('do not exist without a request', async () => {
     const view = await withoutRequest();
-    expect(await after(view, view.conductor.stepBack, view.conductor.replay)).toEqual(['cluster-past', 'cluster-past']);
+    expect(await after(view, view.conductor.time.stepBack, view.conductor.replay)).toEqual([
+      'cluster-past',
+      'cluster-past',
+    ]);
     expect(view.asked('episode')).toEqual([]);
   });
 });
@@ -71,7 +75,8 @@ describe('steps', () => {
 describe('a replay', () => {
   test('shows a step every 2.5 s, pauses, continues from the current step, and ends in the live cluster', async () => {
     const view = await open();
-    const { replay, playOrPause, goToStep } = view.conductor;
+    const { replay, goToStep } = view.conductor;
+    const { playOrPause } = view.conductor.time;
     const wait = () => pass(2500);
     expect(
       await after(
@@ -101,8 +106,8 @@ describe('a replay', () => {
 
   test.each<[string, (view: View) => unknown, string]>([
     ['a click on a step', ({ conductor }) => conductor.goToStep(3), 'step 3'],
-    ['the next step', ({ conductor }) => conductor.stepForward(), 'step 2'],
-    ['the step before', ({ conductor }) => conductor.stepBack(), 'step 1'],
+    ['the next step', ({ conductor }) => conductor.time.stepForward(), 'step 2'],
+    ['the step before', ({ conductor }) => conductor.time.stepBack(), 'step 1'],
     ['an instant', ({ conductor }) => conductor.lookAt(origin), 'cluster-past'],
     ['the explanation', ({ conductor }) => conductor.toggleExplain(), 'step 1'],
     ['the list of requests', ({ conductor }) => conductor.showRequests(), 'step 1'],
@@ -168,13 +173,13 @@ describe('the cluster', () => {
     const view = await open();
     await after(
       view,
-      view.conductor.playOrPause,
-      view.conductor.playOrPause,
+      view.conductor.time.playOrPause,
+      view.conductor.time.playOrPause,
       () => view.conductor.lookAt(1),
-      () => view.conductor.skip(5),
+      () => view.conductor.time.skip(5),
     );
     await view.receive({ type: 'state', state: null });
-    view.conductor.playOrPause();
+    view.conductor.time.playOrPause();
     expect(view.asked()).toEqual(['pause', 'resume']);
   });
 
@@ -295,7 +300,7 @@ describe('the history', () => {
   test('the next bookmark is one of this timeline, and the search stops at the first and the last', async () => {
     const view = await open({}, onTimeline(1, mark(1, 10), mark(2, 20, false), mark(3, 30)));
     const instants = ([1, -1, -1, -1, 1, 1] as const).map(
-      (direction) => (view.conductor.nextBookmark(direction), view.state.goal),
+      (direction) => (view.conductor.time.nextBookmark(direction), view.state.goal),
     );
     expect(instants).toEqual([{ at: 'live' }, ...[30, 10, 10, 30, 30].map((timeUs) => ({ at: 'past', timeUs }))]);
   });
@@ -354,13 +359,20 @@ describe('messages of the extension', () => {
     const view = await open();
     const sources = [{ object: WEB, file: 'web.yaml' }];
     const ports = [{ service: 'shop/web', port: 80, address: '', local: '' }];
-    await view.receive({ type: 'sources', sources });
-    await view.receive({ type: 'noPorts' });
-    await view.receive({ type: 'services', ports });
-    await view.receive({ type: 'analogy', analogy: 'office' });
+    await view.editorState({ sources });
+    await view.editorState({ hasPorts: false });
+    await view.editorState({ localPorts: ports });
+    await view.editorState({ analogy: 'office' });
     await view.receive({ type: 'showRequests', search: 'web' });
     expect([view.state, view.sent()]).toMatchObject([
-      { sources, localPorts: ports, hasPorts: false, analogy: 'office', requests: { isOpen: true, search: 'web' } },
+      {
+        sources,
+        localPorts: ports,
+        hasPorts: false,
+        analogy: 'office',
+        levels: [{ kind: 'requests' }],
+        requestSearch: 'web',
+      },
       [],
     ]);
   });
@@ -410,7 +422,7 @@ describe('pictures', () => {
   test('stop while the view is hidden, and begin again with all that is new', async () => {
     const view = await open();
     view.asked();
-    view.conductor.setVisible(false);
+    view.conductor.feeds.setVisible(false);
     await view.lab({ revision: 500 });
     await after(
       view,
@@ -419,11 +431,11 @@ describe('pictures', () => {
       () => pass(2000),
     );
     expect(view.asked('follow', 'episodes')).toEqual(['follow {"on":false}']);
-    view.conductor.setVisible(true);
+    view.conductor.feeds.setVisible(true);
     await pass();
     expect(view.asked('follow', 'episodes').map((text) => text.split(' ')[0])).toEqual(['follow', 'episodes']);
     await view.receive({ type: 'state', state: null });
-    view.conductor.setVisible(false);
+    view.conductor.feeds.setVisible(false);
     expect(follows(view)).toEqual([]);
   });
 });

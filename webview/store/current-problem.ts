@@ -7,6 +7,7 @@ import { noticesOf } from '../stories/notices/notices.ts';
 import { isMachinery } from './tabs.ts';
 import type { ViewState } from './view-state.ts';
 import { hidesExplanations } from './hidden-explanations.ts';
+import { isOpen } from './levels.ts';
 
 /**
  * During a drill the learner must find the problems. A rejected request is news of the answer, and of neither picture.
@@ -36,7 +37,7 @@ export function troublesOf(view: ViewState, diagram: Diagram): readonly Trouble[
     card: card ?? starts.get(line ?? ''),
     namespace,
   });
-  if (view.preview !== undefined) return diagram.problems.map(ofNote);
+  if (isOpen(view, 'preview')) return diagram.problems.map(ofNote);
   return noticesOf(view).map((problem) => {
     const note = noteOf(diagram, problem);
     const card = note === undefined && !isMachinery(problem.object) ? cardOf(diagram, problem.manifest) : undefined;

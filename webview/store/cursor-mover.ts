@@ -5,6 +5,7 @@ import type { HostLink } from './host-link.ts';
 import { needsDiagram } from './tabs.ts';
 import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
+import { isOpen } from './levels.ts';
 
 const picturesPerSecond = 10;
 
@@ -27,7 +28,7 @@ export function applicationFeed(host: HostLink): Feed {
           ? { on: false }
           : { on: true, cursor, ...(need === 'failures' && { onlyForFailures: true }) },
       ),
-    needOf: (state) => (needsDiagram(state) ? 'all' : state.preview === undefined ? 'failures' : 'nothing'),
+    needOf: (state) => (needsDiagram(state) ? 'all' : !isOpen(state, 'preview') ? 'failures' : 'nothing'),
   };
 }
 

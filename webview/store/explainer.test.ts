@@ -14,17 +14,11 @@ function started() {
   const store = createViewStore();
   const asked: unknown[] = [];
   const host: HostLink = {
-    changeFile: () => Promise.resolve(''),
-    findLine: () => Promise.resolve(''),
-    readBoxScript: async () => '',
+    extension: {} as HostLink['extension'],
     call: (_method, params) => {
       asked.push(params);
       return Promise.resolve({ ...nothing, saw: `answer ${asked.length}` } as never);
     },
-    send: () => undefined,
-    take: () => false,
-    load: () => undefined,
-    save: () => undefined,
   };
   const explainer = createExplainer(store, host);
   store.subscribe(explainer.refresh);

@@ -28,7 +28,7 @@ export class FieldLines {
   }
 
   async #ask(place: ManifestPlace, asked: { found?: FieldLine }): Promise<void> {
-    const [, file, line] = /^(.*):(\d+)$/.exec(await this.#host.findLine(place)) ?? [];
+    const [, file, line] = /^(.*):(\d+)$/.exec(await this.#host.extension.findLine({ place })) ?? [];
     if (file === undefined) return;
     asked.found = { file, line: Number(line) };
     this.#changed();

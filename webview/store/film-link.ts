@@ -1,27 +1,20 @@
 // Connects the film on screen with the extension, and with the player, whose code loads with the first film.
-import type { FilmWish, ToView } from '../protocol.ts';
-import type { FilmOffer } from './operation.ts';
+import type { FilmWish, ShownFilm } from '../protocol.ts';
 import type { HostLink } from './host-link.ts';
+import { levelOf } from './levels.ts';
+import type { FilmOffer } from './operation.ts';
+import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
 
-/** These ask for another picture, which the film would cover. */
-const REPLACING: ReadonlySet<ToView['type']> = new Set([
-  'showApplication',
-  'showArchitecture',
-  'showBox',
-  'showEpisode',
-  'showFault',
-  'showPacket',
-  'showPast',
-  'showRequests',
-  'showStep',
-  'select',
-]);
+export function shownFilm(view: ViewState): ShownFilm | undefined {
+  const level = levelOf(view, 'film');
+  return level && (level.traffic ?? view.film);
+}
 
 export class FilmLink {
   readonly #store: ViewStore;
   readonly #host: HostLink;
-  #isShown = false;
+  #showsCheck = false;
   #trafficFilms = 0;
   /** The player sets it. */
   accept: ((offer: FilmOffer) => void) | undefined;
@@ -30,26 +23,20 @@ export class FilmLink {
     this.#store = store;
     this.#host = host;
     store.subscribe(() => {
-      const { showsFilm = false } = store.state;
-      if (this.#isShown && !showsFilm) this.ask({ do: 'leave' });
-      this.#isShown = showsFilm;
+      const level = levelOf(store.state, 'film');
+      const showedCheck = this.#showsCheck;
+      this.#showsCheck = level !== undefined && level.traffic === undefined;
+      if (showedCheck && !this.#showsCheck) this.ask({ do: 'leave' });
     });
   }
 
-  /** Every message of the extension passes here. */
-  take(message: ToView): void {
-    if (message.type === 'film')
-      this.#store.dispatch({ do: 'switch', part: { film: message.film, ...(!message.film && HIDDEN) } });
-    else if (message.type === 'showFilm') this.#store.dispatch({ do: 'switch', part: SHOWN });
-    else if (message.type === 'followsFilm') this.#store.dispatch({ do: 'switch', part: { followsFilm: true } });
-    else if (this.#isShown && (REPLACING.has(message.type) || (message.type === 'preview' && message.preview)))
-      this.hide();
-  }
+  /** The extension opens the film of a check, because it also gives the film its room. */
+  readonly show = (traffic?: ShownFilm): void => {
+    if (traffic === undefined) this.ask({ do: 'resume' });
+    else this.#store.dispatch({ do: 'open', level: { kind: 'film', traffic } });
+  };
 
-  /** The extension also gives the film its room again. */
-  readonly show = (): void =>
-    this.#store.state.film?.state === 'traffic' ? this.take({ type: 'showFilm' }) : this.ask({ do: 'resume' });
-  readonly hide = (): void => this.#store.dispatch({ do: 'switch', part: HIDDEN });
+  readonly hide = (): void => this.#store.dispatch({ do: 'leave', kind: 'film' });
 
   readonly leaveToEdit = (): void => {
     this.hide();
@@ -57,7 +44,7 @@ export class FilmLink {
   };
 
   ask(wish: FilmWish): void {
-    this.#host.send({ type: 'filmWish', wish });
+    this.#host.extension.filmWish({ wish });
   }
 
   readonly watchTraffic = async (): Promise<void> => {
@@ -67,16 +54,6 @@ export class FilmLink {
         do: 'problem',
         text: 'No request has ended in the last minute. Send some traffic first.',
       });
-    const shown = {
-      id: `traffic ${++this.#trafficFilms}`,
-      title: 'Traffic',
-      film,
-      state: 'traffic',
-      firstAct: 0,
-    } as const;
-    this.#store.dispatch({ do: 'switch', part: { film: shown, ...SHOWN } });
+    this.show({ id: `traffic ${++this.#trafficFilms}`, title: 'Traffic', film, state: 'traffic', firstAct: 0 });
   };
 }
-
-const SHOWN = { showsFilm: true, showsLegend: false, followsFilm: false } as const;
-const HIDDEN = { showsFilm: false, followsFilm: false } as const;

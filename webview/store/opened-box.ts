@@ -5,7 +5,8 @@ import type { BoxAddress, BoxLink } from '../../lab-cluster/pictures/inside/box-
 import type { Box } from '../../lab-cluster/pictures/inside/box.ts';
 import { placeOf } from './places.ts';
 import type { EditQuestion, WhatIfOffer } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
-import type { RunComparison, WhatIfState } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
+import type { WhatIfState } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
+import type { Basis } from './basis.ts';
 
 export interface OpenedBox {
   readonly address: BoxAddress;
@@ -20,7 +21,6 @@ export interface OpenedBox {
   /** The box from which the user came. Back leads to it. */
   readonly via?: BoxLink | undefined;
   readonly isUnfolded?: boolean;
-  readonly whatIf?: OpenWhatIf | undefined;
   /** The lanes keep their scale while the user drags the handle. */
   readonly heldScale?: { readonly fromUs: number; readonly toUs: number } | undefined;
   /** The key of a part. */
@@ -36,14 +36,13 @@ export interface OpenWhatIf extends WhatIfRun {
   readonly typed: Readonly<Record<string, string>>;
 }
 
-/** The What if of an edit needs no box. It lies above whatever the view has shown. */
-export interface TriedEdit extends WhatIfRun {
+/** The What if of an edit needs no box. */
+export interface Trial extends WhatIfRun {
   readonly question: EditQuestion;
 }
 
 export interface WhatIfRun {
-  /** It ends with this timeline. */
-  readonly timeline: number | undefined;
+  readonly basis: Basis;
   /** Undefined until the user runs it. */
   readonly state?: WhatIfState | undefined;
   /** The name of the file that can take the change, or empty. Undefined until that is known. */
@@ -52,17 +51,6 @@ export interface WhatIfRun {
   readonly done?: string | undefined;
   /** The handle. Default: at the end. */
   readonly atUs?: number | undefined;
-}
-
-export function shownComparison({
-  opened,
-  triedEdit,
-}: {
-  readonly opened: OpenedBox | undefined;
-  readonly triedEdit: TriedEdit | undefined;
-}): RunComparison | undefined {
-  const whatIf = triedEdit ?? opened?.whatIf;
-  return whatIf?.state !== undefined && 'comparison' in whatIf.state ? whatIf.state.comparison : undefined;
 }
 
 /** `name` is an object or a component. */

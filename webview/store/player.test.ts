@@ -46,7 +46,10 @@ test('the button and a step back unfold the opening, and it stays so until the u
 
 test('a lesson that introduces the components shows each step', async () => {
   const store = createViewStore();
-  store.dispatch({ do: 'lesson', strip: { place: 'Lesson', title: 'First', hidesCauses: false, taught: ['api'] } });
+  store.dispatch({
+    do: 'editorState',
+    changes: { lesson: { place: 'Lesson', title: 'First', hidesCauses: false, taught: ['api'] } },
+  });
   const { card, step } = await play(store);
   expect([step(), card().offer]).toEqual([1, undefined]);
 });

@@ -19,19 +19,13 @@ function bench(episode = ordinary.episode) {
     timeline: { ...ordinary.timeline, traceHash: '' },
   };
   const host: HostLink = {
-    changeFile: () => Promise.resolve(''),
-    findLine: () => Promise.resolve(''),
-    readBoxScript: async () => '',
+    extension: {} as HostLink['extension'],
     call: (method, params) => {
       asked.push(method);
       return Promise.resolve(
         (method === 'flow' ? { ...ordinary.flow, ...(params as object) } : answers[method]) as never,
       );
     },
-    send: () => undefined,
-    take: () => false,
-    load: () => undefined,
-    save: () => undefined,
   };
   const poller = new Poller(store, host);
   const newer = (root: number) => {

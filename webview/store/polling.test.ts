@@ -41,8 +41,7 @@ describe('the trace', () => {
       {
         answers: {
           async episodes() {
-            if (note('trace') < 7)
-              view.conductor.take({ type: 'state', state: { ...smallScene.lab, revision: 500 + times.length } });
+            if (note('trace') < 7) view.conductor.feeds.takeLab({ ...smallScene.lab, revision: 500 + times.length });
             if (times.length === 3) await new Promise((resolve) => setTimeout(resolve, 600));
             return [];
           },

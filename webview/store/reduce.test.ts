@@ -98,7 +98,10 @@ describe('a packet', () => {
 
 describe('without a lab', () => {
   it('forgets the cluster and keeps the preferences of the user', () => {
-    const reading = reduce(reduce(running(), { do: 'textView', on: true }), { do: 'analogy', analogy: 'office' });
+    const reading = reduce(reduce(running(), { do: 'textView', on: true }), {
+      do: 'editorState',
+      changes: { analogy: 'office' },
+    });
     expect(reduce(reading, { do: 'lab', state: null })).toMatchObject({
       hasPicture: false,
       flow: undefined,

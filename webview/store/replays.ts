@@ -4,7 +4,7 @@ import type { Micros, SpanId } from '../../lab-cluster/index.ts';
 import { episodeAbout, spanLimit, stepOfRoot } from './episodes.ts';
 import type { HostLink } from './host-link.ts';
 import { createPlayer, hasSettled } from './player.ts';
-import { clusterNow } from './reduce.ts';
+import { clusterNow } from './reduce-subject.ts';
 import { pictureOf, selectionOf, shownFlow } from './subject.ts';
 import { mayReplayVisit } from './tabs.ts';
 import type { ViewStore } from './view-store.ts';
@@ -12,6 +12,7 @@ import { shownRequest } from './shown-request.ts';
 import type { PathPlace } from '../../lab-cluster/pictures/request/request-types.ts';
 import { decidingStep, stepAt } from './steps.ts';
 import { firstStep, shownOpening } from './opening.ts';
+import { isOpen } from './levels.ts';
 
 export class Replays {
   readonly #store: ViewStore;
@@ -44,10 +45,10 @@ export class Replays {
    * chose.
    */
   introduce(root: SpanId): void {
-    const { tabs, lesson, opened, triedEdit } = this.#store.state;
+    const { tabs, lesson } = this.#store.state;
     if (
       lesson?.hidesCauses === true ||
-      (opened ?? triedEdit) !== undefined ||
+      isOpen(this.#store.state, 'box', 'trial') ||
       (tabs.task !== '' && tabs.tab !== 'cluster')
     )
       return;

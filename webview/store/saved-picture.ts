@@ -9,7 +9,7 @@ import type { ViewState } from './view-state.ts';
 import { shownRequest } from './shown-request.ts';
 import type { requestFile } from '../../lab-cluster/pictures/request/request-file.ts';
 import type { whatIfFile } from '../../lab-cluster/pictures/inside/what-if/what-if-file.ts';
-import { shownComparison } from './opened-box.ts';
+import { levelOf, previewOf, shownComparison } from './levels.ts';
 
 export interface BoxPainter {
   readonly boxFile: typeof boxFile;
@@ -22,12 +22,13 @@ export async function savedPicture(
   host: HostLink,
   loadPainter: () => Promise<BoxPainter>,
 ): Promise<readonly SavedPicture[]> {
-  const { preview, goal, drawing, lesson } = view;
+  const { goal, drawing, lesson } = view;
+  const preview = previewOf(view);
   if (preview === undefined && view.lab?.phase !== 'running')
     throw new Error('There is no picture to save. Start a cluster, or preview a file.');
   if (lesson?.hidesCauses === true)
     throw new Error('A saved picture shows the causes. You can save it when the drill has ended.');
-  const { opened } = view;
+  const opened = levelOf(view, 'box');
   const comparison = shownComparison(view);
   if (comparison !== undefined) return [{ kind: 'inside', svg: (await loadPainter()).whatIfFile(comparison) }];
   if (opened?.box !== undefined && opened.isMissing)

@@ -49,7 +49,17 @@ test.each<[unknown, object, number?]>([
 
 test('the view saves its instant, its step, its request and its preferences', () => {
   const { scroll, tabs, drawing } = stateWith();
-  const usual = { goal: { at: 'live' }, flowStep: 0, textView: false, telling: 'plain', scroll, tabs, drawing };
+  const usual = {
+    goal: { at: 'live' },
+    flowStep: 0,
+    levels: [],
+    requestSearch: '',
+    textView: false,
+    telling: 'plain',
+    scroll,
+    tabs,
+    drawing,
+  };
   expect(toSaved(stateWith())).toStrictEqual(usual);
   expect(toSaved(stateWith({}, { subject: step, episode: scaling, flow: scalingFlow }))).toStrictEqual({
     ...usual,

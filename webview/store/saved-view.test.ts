@@ -1,4 +1,6 @@
 // Tests that the view is the same after a reload of the page, also with data of an earlier version.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadSaved, toSaved } from './saved-view.ts';
 import { initialState, type ViewState } from './view-state.ts';
@@ -33,4 +35,39 @@ describe('the saved view', () => {
     expect(loadSaved(wrong)).toEqual({ part: {} });
     expect(loadSaved('nothing')).toEqual({ part: {} });
   });
+});
+
+describe('a view that 0.39.0 has saved', () => {
+  const file = path.join(
+    import.meta.dirname,
+    '../../lab-cluster/migrations/testdata/saved-by-0.39.0/cluster-views.json',
+  );
+  const samples = JSON.parse(readFileSync(file, 'utf8')) as Record<string, unknown>;
+  const address = { kind: 'pod', name: 'pods/shop/web-1' };
+
+  it.each([
+    ['at rest', []],
+    ['a result', [{ kind: 'result' }]],
+    ['a box below a known route', [{ kind: 'result' }, { kind: 'known' }, { kind: 'box', address, isRestored: true }]],
+  ])('has its levels: %s', (name, levels) => {
+    expect(loadSaved(samples[name]).part.levels ?? []).toEqual(levels);
+  });
+
+  it('has its step, its selection and its preferences', () => {
+    expect(loadSaved(samples['a step with a selection'])).toMatchObject({
+      root: 1,
+      part: {
+        subject: { kind: 'object', object: 'deployments/shop/web', scene: { kind: 'step', number: 2 } },
+        tabs: { tab: 'cluster' },
+        showsSequence: true,
+        showsSystemPods: true,
+        analogy: 'office',
+      },
+    });
+  });
+});
+
+it('leaves out saved levels that are unknown or damaged', () => {
+  const levels = [null, { kind: 'future' }, { kind: 'box' }, { kind: 'trial', question: 1 }, { kind: 'legend' }];
+  expect(loadSaved({ levels }).part).toEqual({ levels: [{ kind: 'legend' }] });
 });

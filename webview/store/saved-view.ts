@@ -5,13 +5,13 @@ import type { Analogy, SpanId } from '../../lab-cluster/index.ts';
 import { analogies } from '../lesson/protocol.ts';
 import type { Scene, Subject } from '../subjects/registry.ts';
 import { areChoices } from './drawing-choices.ts';
-import type { HostLink } from './host-link.ts';
+import type { EditorApi } from './host-link.ts';
 import { pictureOf, selectionOf, shownFlow } from './subject.ts';
 import type { Scroll, ViewData } from './view-data.ts';
 import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
-import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
-import { isBoxAddress } from '../../lab-cluster/pictures/inside/box-address.ts';
+import { migrateViewLevels } from '../../lab-cluster/migrations/view-levels.ts';
+import { loadLevels, type SavedLevel, savedLevels } from './saved-levels.ts';
 
 interface SavedView {
   readonly selection?:
@@ -26,10 +26,9 @@ interface SavedView {
   readonly flowStep?: number;
   /** The action of the replay. */
   readonly root?: SpanId;
-  readonly box?: BoxAddress;
+  readonly levels?: readonly SavedLevel[];
+  readonly requestSearch?: string;
   readonly textView?: boolean;
-  readonly showsResult?: true;
-  readonly showsKnown?: true;
   readonly showsSequence?: true;
   readonly showsSystemPods?: true;
   /** The chosen analogy, under the name that saved views have. */
@@ -48,10 +47,9 @@ export function toSaved(state: ViewState): SavedView {
     goal: state.goal,
     flowStep: pictureOf(state).step,
     ...(flow !== undefined && { root: flow.root }),
-    ...(state.opened?.box !== undefined && state.opened.isOfLesson !== true && { box: state.opened.address }),
+    levels: savedLevels(state.levels),
+    requestSearch: state.requestSearch,
     textView: state.textView,
-    ...(state.showsResult && { showsResult: true }),
-    ...(state.showsKnown && { showsKnown: true }),
     ...(state.showsSequence && { showsSequence: true }),
     ...(state.showsSystemPods && { showsSystemPods: true }),
     telling: state.analogy,
@@ -66,15 +64,21 @@ export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; 
   if (typeof value !== 'object' || value === null) {
     return { part: {} };
   }
-  const saved = value as SavedView;
+  const saved: SavedView = migrateViewLevels(value);
+  const levels = loadLevels(saved.levels);
   const scene = sceneOf(saved);
   const isStep = scene?.kind === 'step';
   const subject = subjectOf(saved, scene);
   const part = {
     ...(subject === undefined ? {} : { subject }),
-    ...(isBoxAddress(saved.box) && { opened: { address: saved.box, isRestored: true } }),
-    ...(saved.showsResult === true && { showsResult: true }),
-    ...(saved.showsKnown === true && { showsKnown: true }),
+    ...(levels.length > 0 && { levels }),
+    ...preferencesOf(saved),
+  };
+  return isStep && typeof saved.root === 'number' ? { part, root: saved.root } : { part };
+}
+
+function preferencesOf(saved: SavedView): Partial<ViewState> {
+  return {
     ...(saved.showsSequence === true && { showsSequence: true }),
     ...(saved.showsSystemPods === true && { showsSystemPods: true }),
     ...(typeof saved.textView === 'boolean' ? { textView: saved.textView } : {}),
@@ -84,8 +88,8 @@ export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; 
     ...(isScrolled(saved.scroll?.inspector) && isScrolled(saved.scroll?.text) ? { scroll: saved.scroll } : {}),
     ...(areTabs(saved.tabs) ? { tabs: saved.tabs } : {}),
     ...(areChoices(saved.drawing) ? { drawing: saved.drawing } : {}),
+    ...(typeof saved.requestSearch === 'string' && { requestSearch: saved.requestSearch }),
   };
-  return isStep && typeof saved.root === 'number' ? { part, root: saved.root } : { part };
 }
 
 /** Undefined if the view was live. */
@@ -119,7 +123,7 @@ function isScrolled(place: { readonly key: unknown; readonly top: unknown } | un
 
 const pauseMs = 300;
 
-export function saveChanges(store: ViewStore, host: HostLink): void {
+export function saveChanges(store: ViewStore, editor: EditorApi): void {
   let saved = '';
   let timer: ReturnType<typeof setTimeout> | undefined;
   const save = (): void => {
@@ -127,7 +131,7 @@ export function saveChanges(store: ViewStore, host: HostLink): void {
     const text = JSON.stringify(next);
     if (text === saved) return;
     saved = text;
-    host.save(next);
+    editor.setState(next);
   };
   store.subscribe(() => {
     if (timer !== undefined) return;

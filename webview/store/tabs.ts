@@ -1,6 +1,7 @@
 // Decides which of the two pictures is on screen. The user's choice always wins.
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import type { FileShape, LessonStrip, Tab } from '../protocol.ts';
+import { type HasLevels, isOpen } from './levels.ts';
 
 export interface Tabs {
   readonly tab: Tab;
@@ -16,8 +17,11 @@ export interface Tabs {
 
 export const firstTabs: Tabs = { tab: 'application', isChosen: false, isVisiting: false, task: '' };
 
-export function shownTab({ tabs, preview }: { readonly tabs: Tabs; readonly preview: unknown }): Tab {
-  return preview !== undefined ? 'application' : tabs.isVisiting ? 'cluster' : tabs.tab;
+type View = HasLevels & { readonly tabs: Tabs };
+
+export function shownTab(view: View): Tab {
+  if (isOpen(view, 'preview')) return 'application';
+  return view.tabs.isVisiting ? 'cluster' : view.tabs.tab;
 }
 
 /**
@@ -25,7 +29,7 @@ export function shownTab({ tabs, preview }: { readonly tabs: Tabs; readonly prev
  * at once.
  */
 export function tabBeforePicture(
-  view: Parameters<typeof shownTab>[0] & {
+  view: View & {
     readonly lab: LabState | null | undefined;
     readonly isClusterExpected: boolean;
   },
@@ -34,11 +38,9 @@ export function tabBeforePicture(
   return isClusterExpected || lab === undefined || lab?.phase === 'running' ? shownTab(view) : 'cluster';
 }
 
-export function shownFile(
-  view: Parameters<typeof shownTab>[0] & { readonly lesson: LessonStrip | undefined },
-): FileShape | undefined {
-  const { tabs, preview, lesson } = view;
-  return preview !== undefined || tabs.isVisiting || tabs.leftFileIn === tabs.task ? undefined : lesson?.file;
+export function shownFile(view: View & { readonly lesson: LessonStrip | undefined }): FileShape | undefined {
+  const { tabs, lesson } = view;
+  return isOpen(view, 'preview') || tabs.isVisiting || tabs.leftFileIn === tabs.task ? undefined : lesson?.file;
 }
 
 export function withChosenTab(tabs: Tabs, tab: Tab | 'file'): Tabs {
@@ -47,8 +49,8 @@ export function withChosenTab(tabs: Tabs, tab: Tab | 'file'): Tabs {
 }
 
 /** True while the Application picture shows the cluster. */
-export function needsDiagram(view: Parameters<typeof shownTab>[0]): boolean {
-  return view.preview === undefined && shownTab(view) === 'application';
+export function needsDiagram(view: View): boolean {
+  return !isOpen(view, 'preview') && shownTab(view) === 'application';
 }
 
 export function withLesson(tabs: Tabs, strip: LessonStrip | undefined): Tabs {

@@ -109,9 +109,9 @@ test('pods and the text view have words for both verdicts, and a drill hides onl
   const view = await openView(withPicture(the.smallScene, { ...rows, problems }));
   expect(values('kl-architecture [aria-label]', 'aria-label').join()).toContain('1 of 1 container ready, assumed');
   view.conductor.setTextView(true);
-  await view.receive({ type: 'lesson', strip: undefined });
+  await view.editorState({ lesson: undefined });
   expect(texts('.text-view h2')).toEqual(expect.arrayContaining(['Problems', 'Assumed']));
-  await view.receive({ type: 'lesson', strip: { place: '', title: '', hidesCauses: true } });
+  await view.editorState({ lesson: { place: '', title: '', hidesCauses: true } });
   expect(texts('main').join()).not.toMatch(/ConfigMap a|no endpoints|cannot start|Problems/);
   expect([texts('.text-view h2').includes('Assumed'), noticesOf(view.state)]).toEqual([true, []]);
 });

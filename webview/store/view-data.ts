@@ -1,27 +1,15 @@
 // What the view knows apart from its subject. Subjects read it; view-state.ts adds the subject.
-import type { ActionRow, Analogy, DueRow, Episode, Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
+import type { ActionRow, DueRow, Episode, Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
 import type { Diagram, Traffic } from '../../lab-cluster/pictures/diagram-types.ts';
-import type { BookmarkRow, Cursor, LabMethods, LabState, ServicePort } from '../../lab-cluster/host/protocol.ts';
-import {
-  clockText,
-  labClock,
-  type FaultyLines,
-  type FirstStep,
-  type FolderResult,
-  type KnownPage,
-  type ShownFilm,
-  type RejectedApply,
-  type RepairedFault,
-  type LessonStrip,
-  type Preview,
-  type Source,
-} from '../protocol.ts';
+import type { BookmarkRow, Cursor, LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
+import { clockText, type StoredEditorState, firstEditorState, labClock, type RejectedApply } from '../protocol.ts';
 import { type DrawingChoices, firstChoices } from './drawing-choices.ts';
 import { firstTabs, type Tabs } from './tabs.ts';
 import { emptyPicture, type Picture } from './picture.ts';
 import type { Flow } from '../../lab-cluster/pictures/flow-types.ts';
-import type { OpenedBox, TriedEdit } from './opened-box.ts';
+import type { Trial } from './opened-box.ts';
 import { hidesExplanations } from './hidden-explanations.ts';
+import type { Level } from './levels.ts';
 
 export interface Timeline {
   readonly fromUs: Micros;
@@ -41,16 +29,15 @@ export interface Application {
   readonly isPast: boolean;
 }
 
-export interface ViewData {
+export interface ViewData extends StoredEditorState {
+  /** The extension still follows the files of a preview. Its level has the picture. */
+  readonly hasPreviewInEditor: boolean;
   readonly tabs: Tabs;
-  /** It replaces the picture. The subject and its moment stay. */
-  readonly opened: OpenedBox | undefined;
-  /** It replaces the picture too, and also an open box. */
-  readonly triedEdit: TriedEdit | undefined;
+  readonly levels: readonly Level[];
+  /** The last trial that had to give way to something newer. The ⋯ menu opens it again. */
+  readonly lastTrial?: Trial | undefined;
   /** Read it with `shownApplication`. */
   readonly application: Application | undefined;
-  /** Set only while the preview is the subject. */
-  readonly preview: Preview | undefined;
   readonly drawing: DrawingChoices;
   /** How many clusters have ended. The next one gets a fresh layout, even if its objects have the same names. */
   readonly endedClusters: number;
@@ -89,47 +76,20 @@ export interface ViewData {
   readonly textView: boolean;
   /** The user has opened the sequence diagram. A wide panel keeps the architecture beside it. */
   readonly showsSequence: boolean;
-  readonly showsLegend: boolean;
   readonly showsEveryMessage: boolean;
   readonly showsSystemPods: boolean;
   /** Also the parts that the lesson has not taught yet. */
   readonly showsAllParts: boolean;
-  /** The list of past requests replaces the picture. Its search stays while it is closed. */
-  readonly requests: { readonly isOpen: boolean; readonly search: string };
+  /** The search in the list of past requests. It stays while the list is closed. */
+  readonly requestSearch: string;
   /** Explain is open. It closes when its subject changes. */
   readonly isExplained: boolean;
-  readonly analogy: Analogy;
-  readonly lesson: LessonStrip | undefined;
-  /** Files that objects were applied from. */
-  readonly sources: readonly Source[];
-  readonly repaired?: RepairedFault | undefined;
   /**
    * The rejected action that a later Apply has made obsolete. That Apply is not an action if it had nothing to change.
    */
   readonly withdrawn?: RejectedApply['after'] | undefined;
-  readonly rejection?: RejectedApply | undefined;
-  /** The result of the newest Apply Folder, and whether the user is on its level or below it. */
-  readonly result?: FolderResult | undefined;
-  readonly showsResult: boolean;
-  /** The same for what Open has last shown in place of a page. */
-  readonly known?: KnownPage | undefined;
-  readonly showsKnown: boolean;
-  readonly film?: ShownFilm | undefined;
-  readonly showsFilm?: boolean | undefined;
-  /** The user has come to the open request from one of the film's dots. */
-  readonly followsFilm?: boolean | undefined;
-  /** The sentence while Open waits for pods. */
-  readonly waitingToOpen?: string | undefined;
-  readonly faultyLines: FaultyLines;
-  readonly firstStep: FirstStep;
-  /** The editor is switching to another cluster, which hasn't begun to start yet. */
-  readonly isClusterExpected: boolean;
   /** The object whose manifest has the editor's cursor. Its card is outlined while nothing is selected. */
   readonly underCursor: string;
-  /** Where Services are on the user's computer. */
-  readonly localPorts: readonly ServicePort[];
-  /** Whether a port of this computer can be forwarded. */
-  readonly hasPorts: boolean;
   readonly scroll: Scroll;
   /** A text for screen readers, which read it once. */
   readonly announcement: string;
@@ -141,31 +101,23 @@ export type Switches = Partial<
   Pick<
     ViewData,
     | 'showsSequence'
-    | 'showsLegend'
     | 'showsEveryMessage'
     | 'showsSystemPods'
     | 'showsAllParts'
     | 'unfolded'
-    | 'repaired'
-    | 'result'
-    | 'showsResult'
-    | 'film'
-    | 'showsFilm'
-    | 'followsFilm'
-    | 'known'
-    | 'showsKnown'
-    | 'waitingToOpen'
+    | 'requestSearch'
+    | 'analogy'
   >
 >;
 
 export const live: Cursor = { at: 'live' };
 
 export const initialData: ViewData = {
+  ...firstEditorState,
+  hasPreviewInEditor: false,
   tabs: firstTabs,
-  opened: undefined,
-  triedEdit: undefined,
+  levels: [],
   application: undefined,
-  preview: undefined,
   drawing: firstChoices,
   endedClusters: 0,
   lab: undefined,
@@ -186,23 +138,12 @@ export const initialData: ViewData = {
   flows: [],
   textView: false,
   showsSequence: false,
-  showsResult: false,
-  showsKnown: false,
-  showsLegend: false,
   showsEveryMessage: false,
   showsSystemPods: false,
   showsAllParts: false,
-  requests: { isOpen: false, search: '' },
+  requestSearch: '',
   isExplained: false,
-  analogy: 'plain',
-  lesson: undefined,
-  sources: [],
-  faultyLines: {},
-  firstStep: { kind: 'openSample' },
-  isClusterExpected: false,
   underCursor: '',
-  localPorts: [],
-  hasPorts: true,
   scroll: { inspector: { key: '', top: 0 }, text: { key: '', top: 0 } },
   announcement: '',
   problem: '',

@@ -3,8 +3,10 @@
 import type { ManifestPlace } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { EditQuestion } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
 import type { WhatIfState } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
+import { type Basis, basisOf, isOutdated } from './basis.ts';
 import type { HostLink } from './host-link.ts';
-import { type OpenWhatIf, shownComparison, type WhatIfRun } from './opened-box.ts';
+import { levelOf, shownComparison, shownWhatIf } from './levels.ts';
+import type { OpenWhatIf, WhatIfRun } from './opened-box.ts';
 import type { ViewStore } from './view-store.ts';
 
 interface Effects {
@@ -12,24 +14,26 @@ interface Effects {
   readonly stopReplay: () => void;
 }
 
+/** A run in the worker, with the level that shows it. */
+interface Run {
+  readonly kind: 'whatIf' | 'trial';
+}
+
 export class WhatIfs {
   readonly #store: ViewStore;
   readonly #host: HostLink;
   readonly #effects: Effects;
   /** Answers to any other run are dropped. */
-  #running: { readonly isEdit: boolean } | undefined;
+  #running: Run | undefined;
 
   constructor(store: ViewStore, host: HostLink, effects: Effects) {
     this.#store = store;
     this.#host = host;
     this.#effects = effects;
     store.subscribe(() => {
-      const { triedEdit, lab } = store.state;
-      const shown = triedEdit ?? this.#open;
-      if (shown === undefined || this.#running?.isEdit === (triedEdit === undefined)) this.#stop();
-      if (shown === undefined || shown.timeline === lab?.past?.timeline) return;
-      if (triedEdit === undefined) this.close();
-      else this.closeEdit();
+      const shown = shownWhatIf(store.state);
+      if (shown?.kind !== this.#running?.kind) this.#stop();
+      if (shown?.kind === 'trial' && shown.state === undefined) this.#runTrial(shown.question, shown.basis);
     });
   }
 
@@ -39,7 +43,7 @@ export class WhatIfs {
     this.#offer(wish).catch(this.#effects.fail);
   }
 
-  readonly close = (): void => this.#store.dispatch({ do: 'box', part: { whatIf: undefined } });
+  readonly close = (): void => this.#store.dispatch({ do: 'leave', kind: 'whatIf' });
 
   /** Returns to the fields, from a run or from its result. */
   readonly back = (): void => {
@@ -48,64 +52,74 @@ export class WhatIfs {
   };
 
   set(part: Partial<OpenWhatIf>): void {
-    const open = this.#open;
-    if (open !== undefined) this.#store.dispatch({ do: 'box', part: { whatIf: { ...open, ...part } } });
+    this.#store.dispatch({ do: 'changeLevel', kind: 'whatIf', part });
   }
 
   /** Changes the What if that is on screen, of either kind. */
   setRun(part: Partial<WhatIfRun>): void {
-    const { triedEdit } = this.#store.state;
-    if (triedEdit === undefined) this.set(part);
-    else this.#store.dispatch({ do: 'triedEdit', edit: { ...triedEdit, ...part } });
+    const kind = shownWhatIf(this.#store.state)?.kind;
+    if (kind !== undefined) this.#store.dispatch({ do: 'changeLevel', kind, part });
   }
 
   readonly run = (): void => {
-    if (this.#open === undefined) return;
-    const { about, offer, field, typed } = this.#open;
+    const form = levelOf(this.#store.state, 'whatIf');
+    if (form === undefined) return;
+    const { about, offer, field, typed } = form;
     const value = typed[field] ?? offer.fields.find(({ name }) => name === field)?.suggested ?? '';
-    this.#start(() => this.#host.call('beginWhatIf', { ...about, field, value }), this.back);
+    this.#start({ kind: 'whatIf' }, () => this.#host.call('beginWhatIf', { ...about, field, value }), this.back);
   };
 
+  /** Opens a trial. It runs as soon as there is a cluster. */
   tryEdit(question: EditQuestion): void {
     this.#effects.stopReplay();
     this.back();
-    this.#store.dispatch({ do: 'triedEdit', edit: { question, timeline: this.#store.state.lab?.past?.timeline } });
-    this.#start(() => this.#host.call('beginWhatIfEdit', { question }), this.closeEdit);
+    this.#store.dispatch({ do: 'open', level: { kind: 'trial', question, basis: basisOf(this.#store.state.lab) } });
   }
 
-  readonly closeEdit = (): void => {
-    if (this.#store.state.triedEdit !== undefined) this.#store.dispatch({ do: 'triedEdit', edit: undefined });
+  readonly closeEdit = (): void => this.#store.dispatch({ do: 'leave', kind: 'trial' });
+
+  readonly showLastTrial = (): void => {
+    const { lastTrial } = this.#store.state;
+    this.#effects.stopReplay();
+    this.back();
+    if (lastTrial !== undefined) this.#store.dispatch({ do: 'open', level: { ...lastTrial, kind: 'trial' } });
   };
 
   /** Writes the change to its file, or copies it if there is none. */
   readonly keep = (): void => {
     const { state } = this.#store;
     const changes = shownComparison(state)?.changes ?? [];
-    const operation = (state.triedEdit ?? this.#open)?.file ? 'write' : 'copy';
+    const operation = shownWhatIf(state)?.file ? 'write' : 'copy';
     if (changes.length > 0)
-      this.#host.changeFile(changes, operation).then((done) => this.setRun({ done }), this.#effects.fail);
+      this.#host.extension.changeFile({ changes, operation }).then((done) => this.setRun({ done }), this.#effects.fail);
   };
 
-  get #open(): OpenWhatIf | undefined {
-    return this.#store.state.opened?.whatIf;
-  }
-
   async #offer(wish: ManifestPlace | undefined): Promise<void> {
-    const { opened, goal, lab } = this.#store.state;
+    const { goal, lab } = this.#store.state;
+    const opened = levelOf(this.#store.state, 'box');
     if (opened?.box === undefined) return;
     const about = { address: opened.box.address, ...(goal.at === 'past' && { timeUs: goal.timeUs }) };
     const offer = await this.#host.call('whatIfFields', about);
-    if (this.#store.state.opened?.address !== opened.address) return;
+    if (levelOf(this.#store.state, 'box')?.address !== opened.address) return;
     const wished = offer.fields.find(({ place }) => place.path.join() === wish?.path.join());
     const field = (wished ?? offer.fields[0])?.name ?? '';
+    const typed = levelOf(this.#store.state, 'whatIf')?.typed ?? {};
     this.#stop();
-    const whatIf = { about, offer, field, typed: this.#open?.typed ?? {}, timeline: lab?.past?.timeline };
-    this.#store.dispatch({ do: 'box', part: { whatIf } });
+    this.#store.dispatch({ do: 'open', level: { kind: 'whatIf', about, offer, field, typed, basis: basisOf(lab) } });
+  }
+
+  /** A reloaded page has only the question of its trial, so it runs that again. */
+  #runTrial(question: EditQuestion, basis: Basis): void {
+    const { lab } = this.#store.state;
+    if (lab?.phase !== 'running') return;
+    // The user has done something else while the page was hidden. A restarted cluster has no actions yet.
+    if (lab.newest !== 0 && isOutdated(basis, lab)) return this.closeEdit();
+    this.#start({ kind: 'trial' }, () => this.#host.call('beginWhatIfEdit', { question }), this.closeEdit);
   }
 
   /** `leave` is called after an error. */
-  #start(begin: () => Promise<WhatIfState>, leave: () => void): void {
-    const run = (this.#running = { isEdit: this.#store.state.triedEdit !== undefined });
+  #start(run: Run, begin: () => Promise<WhatIfState>, leave: () => void): void {
+    this.#running = run;
     this.#follow(run, begin).catch((error: unknown) => {
       if (this.#running !== run) return;
       leave();
@@ -113,8 +127,8 @@ export class WhatIfs {
     });
   }
 
-  async #follow(run: object, begin: () => Promise<WhatIfState>): Promise<void> {
-    this.setRun({ state: { stage: 'running', share: 0 } });
+  async #follow(run: Run, begin: () => Promise<WhatIfState>): Promise<void> {
+    this.setRun({ state: { stage: 'running', share: 0 }, basis: basisOf(this.#store.state.lab) });
     let state = await begin();
     while (this.#running === run) {
       this.setRun({ state });
@@ -122,7 +136,7 @@ export class WhatIfs {
       state = await this.#host.call('continueWhatIf', null);
     }
     const changes = state.stage === 'done' ? state.comparison.changes : [];
-    const file = changes.length > 0 ? await this.#host.changeFile(changes, 'find') : '';
+    const file = changes.length > 0 ? await this.#host.extension.changeFile({ changes, operation: 'find' }) : '';
     if (this.#running !== run) return;
     this.#running = undefined;
     this.setRun({ file });

@@ -38,10 +38,7 @@ test('its buttons start a cluster and open the sample, below the diagram', async
 
 test('with a manifest on screen, the main button applies it', async () => {
   const view = await openView(empty, { width: 600, height: 600 });
-  await view.receive({
-    type: 'emptyState',
-    state: { firstStep: { kind: 'applyFile', name: 'web.yaml' }, isClusterExpected: false },
-  });
+  await view.editorState({ firstStep: { kind: 'applyFile', name: 'web.yaml' }, isClusterExpected: false });
   await view.receive({ type: 'state', state: null });
   await click(button('Apply File'));
   expect(texts('.card-sentence')).toEqual(['No cluster is running. Apply web.yaml, and one starts for you.']);
@@ -50,7 +47,7 @@ test('with a manifest on screen, the main button applies it', async () => {
 
 test('while the editor switches to another cluster, the card says that it is starting', async () => {
   const view = await openView(empty, { width: 600, height: 600, tab: 'none' });
-  await view.receive({ type: 'emptyState', state: { firstStep: { kind: 'openSample' }, isClusterExpected: true } });
+  await view.editorState({ firstStep: { kind: 'openSample' }, isClusterExpected: true });
   await view.receive({ type: 'state', state: null });
   expect(texts('.card-sentence')).toEqual(['Your cluster is starting.']);
   expect(texts('kl-architecture'), 'the Application picture will follow').toEqual([]);

@@ -13,6 +13,7 @@ import { noteText } from '../store/verdicts.ts';
 import { live, type ViewData } from '../store/view-data.ts';
 import { defineScene } from './subject-kind.ts';
 import { ADVICE } from '../store/facts.ts';
+import { previewOf } from '../store/levels.ts';
 
 export interface PreviewSubject {
   readonly kind: 'preview';
@@ -30,7 +31,7 @@ export const preview = defineScene<PreviewSubject>({
   caption(subject, view) {
     const { card, problems, index, problem } = partsOf(subject, view);
     if (card !== undefined && problem === undefined) return cardCaption(card);
-    if (problem === undefined) return { ...plainCaption, icon: 'file', text: calmText(view.preview) };
+    if (problem === undefined) return { ...plainCaption, icon: 'file', text: calmText(previewOf(view)) };
     return {
       ...plainCaption,
       icon: 'broken',
@@ -45,17 +46,14 @@ export const preview = defineScene<PreviewSubject>({
   },
   explanation(subject, view, { actions }) {
     const { card, problems, index, problem } = partsOf(subject, view);
-    const notice = view.preview?.notice ?? 'Nothing is applied yet. The picture shows only what the files say.';
+    const notice = previewOf(view)?.notice ?? 'Nothing is applied yet. The picture shows only what the files say.';
     const listed = problems.map(({ title, place }) => ({
       text: title,
       detail: place === undefined ? '' : `${place.file}, line ${place.line}`,
     }));
-    const assumed =
-      card !== undefined
-        ? assumedPart(card.assumed)
-        : view.preview
-          ? assumptionsPart(view.preview.diagram, actions.selectObject)
-          : nothing;
+    const diagram = previewOf(view)?.diagram;
+    const ofAll = diagram === undefined ? nothing : assumptionsPart(diagram, actions.selectObject);
+    const assumed = card === undefined ? ofAll : assumedPart(card.assumed);
     return [
       [
         problem === undefined ? nothing : filePart(problem, () => actions.openNote(problem)),
@@ -67,7 +65,8 @@ export const preview = defineScene<PreviewSubject>({
 });
 
 /** Repaired problems leave the list, so the number may be too high. A selected card has its own problem, or none. */
-export function partsOf({ problem: wanted, selected }: PreviewSubject, { preview: shown }: ViewData) {
+export function partsOf({ problem: wanted, selected }: PreviewSubject, view: ViewData) {
+  const shown = previewOf(view);
   const problems: readonly Problem[] = shown?.diagram.problems ?? [];
   const card = shown === undefined || selected === '' ? undefined : cardOf(shown.diagram, selected);
   const isOwn = (problem: Problem) => problem.object === selected || problem.card === selected;

@@ -4,9 +4,13 @@ import type { LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
 import type { ClusterPicture } from '../../lab-cluster/index.ts';
 import { createFakeEditor } from '../dev/fake-editor.ts';
 import { labState, type Scene } from '../dev/scene.ts';
-import type { FromView, Tab, ToView, ViewMethod } from '../protocol.ts';
-import { Conductor } from '../store/conductor.ts';
-import { createHostLink, type EditorApi } from '../store/host-link.ts';
+import { editorApiOf, type FakeExtension } from '../dev/fake-extension.ts';
+import type { ExtensionApi, LabCall, ViewMethod } from '../extension-api.ts';
+import type { EditorState, Tab, ToView } from '../protocol.ts';
+import type { Conductor } from '../store/conductor.ts';
+import { connectView } from '../store/connect-view.ts';
+import { callIn, type PageCall } from './page-calls.ts';
+import type { EditorApi } from '../store/host-link.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { createViewStore } from '../store/view-store.ts';
 import { type Browser, openBrowser, pass } from './browser.ts';
@@ -19,6 +23,8 @@ export interface ViewOptions {
   readonly width?: number;
   readonly height?: number;
   readonly answers?: Answers;
+  /** Replaces other methods of the extension. */
+  readonly api?: Partial<ExtensionApi>;
   /** What the editor saved for an earlier page. */
   readonly saved?: unknown;
   /** The tab that the user clicks first. Without it, the Architecture picture. With `none`, the view chooses. */
@@ -31,8 +37,10 @@ export interface Connection extends Browser {
   readonly editor: EditorApi;
   /** Sends a message of the extension, and lets the page render. */
   receive(message: ToView): Promise<void>;
-  /** The messages to the extension since the last call, without requests to the cluster. */
-  sent(): readonly FromView[];
+  /** Changes the state of the extension, and lets the page render. */
+  editorState(patch: Partial<EditorState>): Promise<void>;
+  /** The calls of the extension since the last time, without requests to the cluster. */
+  sent(): readonly PageCall[];
   /**
    * The requests to the cluster since the last call, as `METHOD PARAMETERS`. Without `methods`, all that change the
    * cluster.
@@ -56,17 +64,17 @@ export function openView(scene: Scene, options: ViewOptions = {}): Promise<View>
 
 /** The same without a page, for tests of what the view asks and knows. */
 export async function connect(scene: Scene, options: ViewOptions = {}): Promise<View> {
-  const { view } = link(() => createFakeEditor(scene), options);
-  await start(view);
+  const { view, page } = link(() => createFakeEditor(scene), options);
+  await start(view, page);
   return view;
 }
 
-export async function openViewOf(createEditor: () => EditorApi, options: ViewOptions = {}): Promise<View> {
-  const { view, store } = link(createEditor, options);
+export async function openViewOf(createEditor: () => FakeExtension, options: ViewOptions = {}): Promise<View> {
+  const { view, page, store } = link(createEditor, options);
   const { ClusterView } = await import('../screens/cluster-view.ts');
   await import('../screens/cluster-elements.ts');
   document.body.append(Object.assign(new ClusterView(), { store, conductor: view.conductor }));
-  await start(view);
+  await start(view, page);
   return view;
 }
 
@@ -80,42 +88,40 @@ function liveOf({ live }: Scene): ClusterPicture {
   return live;
 }
 
-async function start(view: View): Promise<void> {
-  view.conductor.start();
+async function start(view: View, page: { start(): void }): Promise<void> {
+  page.start();
   // The view waits this long before it asks for the timeline.
   await pass(1010);
   view.sent();
 }
 
-function link(createEditor: () => EditorApi, { width, height, answers = {}, saved, tab = 'cluster' }: ViewOptions) {
+function link(createEditor: () => FakeExtension, options: ViewOptions) {
+  const { width, height, answers = {}, saved, tab = 'cluster' } = options;
   const browser = openBrowser(width, height);
-  const inner = createEditor();
+  const fake = createEditor();
+  const messages: PageCall[] = [];
+  const calls: LabCall[] = [];
+  const call = async ({ method, params }: LabCall) =>
+    method in answers ? answers[method]?.(params as never) : fake.api.call?.({ method, params });
+  const findLine = () => Promise.resolve('');
+  const inner = editorApiOf({ ...fake, api: { findLine, ...fake.api, ...options.api, call } });
   inner.setState(saved);
-  const messages: FromView[] = [];
-  const calls: (FromView & { readonly type: 'call' })[] = [];
-  const answer = async ({ id, method, params }: FromView & { readonly type: 'call' }) => {
-    await Promise.resolve();
-    try {
-      conductor.take({ type: 'result', id, result: await answers[method]?.(params as never) });
-    } catch (error) {
-      conductor.take({ type: 'error', id, error: (error as Error).message });
-    }
-  };
   const editor: EditorApi = {
     ...inner,
     postMessage(message) {
-      if (message.type === 'call') calls.push(message);
-      else messages.push(message);
-      if (message.type === 'call' && message.method in answers) void answer(message);
-      else inner.postMessage(message);
+      const made = message.type === 'rpc' ? callIn(message) : undefined;
+      if (made?.type === 'call') calls.push(made);
+      else if (made !== undefined) messages.push(made);
+      inner.postMessage(message);
     },
   };
   const store = createViewStore();
   if (tab !== 'none') store.dispatch({ do: 'tab', tab });
-  const conductor = new Conductor(store, createHostLink(editor), loadBoxCode);
-  addEventListener('message', (event: MessageEvent<ToView>) => conductor.take(event.data));
+  const page = connectView(store, editor, loadBoxCode);
+  const { conductor } = page;
+  addEventListener('message', (event: MessageEvent<ToView>) => page.take(event.data));
   const receive = async (message: ToView) => {
-    conductor.take(message);
+    page.take(message);
     await pass();
   };
   const view: View = {
@@ -126,6 +132,7 @@ function link(createEditor: () => EditorApi, { width, height, answers = {}, save
       return store.state;
     },
     receive,
+    editorState: (patch) => receive({ type: 'editorState', patch }),
     sent: () => messages.splice(0),
     asked: (...methods) =>
       calls
@@ -141,5 +148,5 @@ function link(createEditor: () => EditorApi, { width, height, answers = {}, save
       await pass();
     },
   };
-  return { view, store };
+  return { view, page, store };
 }

@@ -36,7 +36,7 @@ export async function applyPreviewed(
   let cause: UnderlinedError | undefined;
   for (const { uri: file, name, text, outlines } of files) {
     const uri = vscode.Uri.parse(file);
-    app.clusterView.noteSources({ uri, text }, outlines, refs);
+    app.appliedFiles.noteSources({ uri, text }, outlines, refs);
     if (built === undefined)
       app.sentManifests.fire({ ...sent, text, source: name.slice(name.lastIndexOf('/') + 1), uri });
     const document = vscode.workspace.textDocuments.find((each) => each.uri.toString() === file);

@@ -37,12 +37,11 @@ export async function applyText(app: App, manifest: ManifestText): Promise<void>
   const namespace = manifest.namespace ?? (await namespaceToApply(app, manifest.document));
   if (namespace === undefined) return;
 
-  const hasLeft = app.clusterView.watchForLeaving();
   const applied = await apply(app, manifest, manifests, namespace);
   if (applied === undefined) return;
 
   const hasChanged = applied.outcomes.some(({ change }) => change === 'created' || change === 'configured');
-  if (hasChanged) await showRequest(app, hasLeft);
+  if (hasChanged) await showRequest(app);
   await showApplied(app, applied.outcomes, { ...applied, source: manifest.source, again: applyAgain(app, manifest) });
 }
 
@@ -117,7 +116,7 @@ function rememberSources(app: App, { document }: ManifestText, outcomes: readonl
   if (document === undefined) return;
   const refs = outcomes.flatMap(({ ref }) => ref ?? []);
   const parsed = app.manifests.of(document)?.documents ?? [];
-  app.clusterView.noteSources({ uri: document.uri, text: document.getText() }, parsed, refs);
+  app.appliedFiles.noteSources({ uri: document.uri, text: document.getText() }, parsed, refs);
 }
 
 /**

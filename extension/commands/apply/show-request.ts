@@ -7,22 +7,17 @@ import { readSetting } from '../../settings.ts';
 const FIRST_START_MS = 5000;
 export const hasReplayedKey = 'kubelab.hasReplayedApply';
 
-/** `hasLeft` comes from the view's `watchForLeaving`. */
-export async function showRequest(
-  app: App,
-  hasLeft: () => boolean,
-  subject: 'request' | 'application' = 'request',
-): Promise<void> {
+export async function showRequest(app: App, subject: 'request' | 'application' = 'request'): Promise<void> {
   const wanted = readSetting(vscode.workspace.getConfiguration(), 'kubelab.openClusterViewOnApply');
   // While the user steps through the cluster, a replay of the request would show another instant than the debugger.
-  if ((!wanted && !app.clusterView.isOpen) || app.debug.isAttached || hasLeft()) return;
-  if (subject === 'application') return app.clusterView.showTab('Application');
+  if ((!wanted && !app.clusterView.isOpen) || app.debug.isAttached) return;
+  if (subject === 'application') return void app.clusterView.showOutcome({ type: 'showApplication' });
   const { globalState } = app.extension;
   // A lesson chooses its own picture, so it does not use up the first replay.
   const isFirst = app.lab.lesson === undefined && !app.lab.hasExam && globalState.get(hasReplayedKey) !== true;
   if (isFirst) await skipFirstWait(app);
-  await app.clusterView.showNewestEpisode({ hasLeft, ...(isFirst && { isFirst }) });
-  if (isFirst && !hasLeft()) await globalState.update(hasReplayedKey, true);
+  const isSeen = await app.clusterView.showNewestAction({ isFirst });
+  if (isFirst && isSeen) await globalState.update(hasReplayedKey, true);
 }
 
 /** A replay will show these seconds, so the user need not wait for them first. */

@@ -9,6 +9,6 @@ export const showTrace = defineCommand({
   async run(app, file) {
     if (!(await app.ensureCluster())) return;
     app.clusterView.show();
-    await app.clusterView.showNewestEpisode({ isAsked: true, file: typeof file === 'string' ? file : undefined });
+    await app.clusterView.replayNewestAction(typeof file === 'string' ? file : '');
   },
 });

@@ -38,6 +38,6 @@ export const previewApplication = defineCommand({
     if (document === undefined || vscode.languages.match(manifestFiles(), document) === 0)
       return void showInformation('Open a YAML file of the application that you want to see.');
     const { ApplicationPreview, previewedFiles } = await import('../../cluster-panel/application-preview.ts');
-    app.clusterView.beginPreview(new ApplicationPreview(app, previewedFiles(app, document.uri.toString())));
+    app.clusterView.previews.begin(new ApplicationPreview(app, previewedFiles(app, document.uri.toString())));
   },
 });

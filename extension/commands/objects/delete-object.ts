@@ -24,7 +24,6 @@ export const deleteObject = defineCommand({
     if (!(await (isPicked ? confirmPickedDeletion(app, ref) : confirmDeletion(app, [ref])))) return;
     const line = kubectlLine('delete', ref);
     app.log('', `$ ${line}`);
-    const hasLeft = app.clusterView.watchForLeaving();
     const response = await app.api.request({
       method: 'DELETE',
       path: objectPath(resource, ref.namespace, ref.name),
@@ -40,6 +39,6 @@ export const deleteObject = defineCommand({
     app.log(`${qualified(resource.kind.toLowerCase(), resource)} "${ref.name}" deleted${where}`);
     flashKubectl(line, 'check');
     // Users delete to see how the cluster reacts.
-    if (app.clusterView.isOpen) await app.clusterView.showNewestEpisode({ hasLeft });
+    if (app.clusterView.isOpen) await app.clusterView.showNewestAction();
   },
 });

@@ -66,9 +66,7 @@ test('the button of a faulty field offers its fix and applies it, and an edited 
     const place = { object: 'services/default/web', path: ['spec', 'selector'] };
     await user
       .answers('web')
-      .does('clicks Edit selector', () =>
-        user.app.clusterView.showField({ type: 'showField', purpose: 'edit', place }),
-      );
+      .does('clicks Edit selector', () => user.app.selection.showField({ purpose: 'edit', place }));
     await user.waits(2);
     expect(user.transcript).toContain('service/web configured');
     await user.replaces('{ port: 80 }', '{ port: 81 }');

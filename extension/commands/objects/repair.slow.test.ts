@@ -1,6 +1,6 @@
 // Tests that the editor always shows a way on: the quick fixes that repair the cluster, stand-ins for a file, and a
 // rejected Apply.
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type * as api from 'vscode';
 import { configMapText, deploymentText, serviceText, together } from '../../test/manifests.ts';
 import { withUser } from '../../test/stand-in/scenario.ts';
@@ -179,12 +179,11 @@ test('a repair lowers the request of one container, and keeps the others', () =>
 
 test('a repair repeats the Apply of a closed file with its present text', () =>
   withUser({ files: { 'far.yaml': configMapText('paint\n  namespace: far') }, settings }, async (user) => {
-    const noted = vi.spyOn(user.app.clusterView, 'noteRejection');
     await user.opens('far.yaml');
     await user.runs('applyFile');
     await user.closesTab();
     await user.writes('far.yaml', user.read('far.yaml').replace('red', 'blue'));
-    await user.runs('repair', noted.mock.lastCall?.[0]?.remedy);
+    await user.runs('repair', user.app.clusterView.state.current.rejection?.remedy);
     expect(await user.get(PAINT.replace('default', 'far'))).toMatchObject({ data: { colour: 'blue' } });
   }));
 
@@ -219,8 +218,7 @@ test('the view gets a rejection of a file, an overlay or a chart in plain words,
     'chart/templates/paint.yaml': configMapText('paint'),
   };
   return withUser({ files, settings }, async (user) => {
-    const noted = vi.spyOn(user.app.clusterView, 'noteRejection');
-    const shown = () => noted.mock.lastCall?.[0];
+    const shown = () => user.app.clusterView.state.current.rejection;
     const outdated: string[] = [];
     user.app.rejections.onOutdated((text) => outdated.push(text));
     await user.opens('far.yaml');
@@ -279,14 +277,13 @@ test('an autoscaler that loses a write conflict on 1.37 is never blamed', () =>
 
 test('a workload with a new selector is created again, if the text is valid and the user agrees', () =>
   withUser({ files: { 'web.yaml': deploymentText('web', 1) }, settings }, async (user) => {
-    const noted = vi.spyOn(user.app.clusterView, 'noteRejection');
     const stored = () => user.get('/apis/apps/v1/namespaces/default/deployments/web');
     await user.opens('web.yaml');
     await user.runs('applyFile');
     for (const isValid of [false, true]) {
       await user.replaces('app: web', 'app: shop');
       await user.runs('applyFile');
-      expect(noted.mock.lastCall?.[0]?.remedy !== undefined).toBe(isValid);
+      expect(user.app.clusterView.state.current.rejection?.remedy !== undefined).toBe(isValid);
     }
     await fixes(user, 'Delete web and create it again');
     expect(user.transcript).toContain('All its pods stop');
@@ -324,22 +321,24 @@ test('repairs give a release the strategy Recreate and take a field back from ku
     'chart/templates/web.yaml': `${deploymentText('web', 1)}  strategy:\n    type: {{ .Values.type }}\n`,
   };
   return withUser({ files, settings }, async (user) => {
-    const noted = vi.spyOn(user.app.clusterView, 'noteRejection');
     await user.opens('chart/values.yaml');
     await user.runs('applyFile');
     await user.replaces('RollingUpdate', 'Recreate');
     await user.runs('applyFile');
-    await user.runs('repair', noted.mock.lastCall?.[0]?.remedy);
-    expect(noted.mock.lastCall).toEqual([undefined]);
+    await user.runs('repair', user.app.clusterView.state.current.rejection?.remedy);
+    expect(user.app.clusterView.state.current.rejection).toBeUndefined();
     expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({
       spec: { strategy: { type: 'Recreate' } },
     });
     await user.opens('chart/values.yaml');
     await user.replaces('Recreate', 'RollingUpdate');
     await user.runs('applyFile');
-    expect.soft(noted.mock.lastCall?.[0]?.sentence).toContain('kubectl has changed `type` in the cluster');
+    expect
+      .soft(user.app.clusterView.state.current.rejection?.sentence)
+      .toContain('kubectl has changed `type` in the cluster');
     await fixes(user, 'Upgrade with --force-conflicts');
-    expect([noted.mock.lastCall, user.app.rejections.forcesConflicts]).toEqual([[undefined], false]);
+    expect(user.app.clusterView.state.current.rejection).toBeUndefined();
+    expect(user.app.rejections.forcesConflicts).toBe(false);
     await user.replaces('RollingUpdate', 'recreate');
     await user.waits(1);
     await user.runs('applyFile');

@@ -30,7 +30,6 @@ export const runCronJob = defineCommand({
     const name = freeName(ref.name, jobs);
     const line = shellLine(['kubectl', 'create', 'job', name, `--from=cronjob/${ref.name}`, '-n', namespace]);
     app.log('', `$ ${line}`);
-    const hasLeft = app.clusterView.watchForLeaving();
     const response = await apiForAction(app.api, newAction('kubectl create job')).request({
       method: 'POST',
       path: `/apis/batch/v1/namespaces/${namespace}/jobs`,
@@ -44,7 +43,7 @@ export const runCronJob = defineCommand({
     app.log(answer);
     if (isFailure(response)) throw new Error(answer);
     flashKubectl(line, 'check');
-    if (app.clusterView.isOpen) await app.clusterView.showNewestEpisode({ hasLeft });
+    if (app.clusterView.isOpen) await app.clusterView.showNewestAction();
   },
 });
 

@@ -20,7 +20,6 @@ export interface PatchOrder {
 export async function sendChange(app: App, { line, verb, printed, path, patchType, patch }: PatchOrder): Promise<void> {
   app.log('', `$ ${line}`);
   const headers = { 'user-agent': 'kubectl', 'content-type': `application/${patchType}+json` };
-  const hasLeft = app.clusterView.watchForLeaving();
   const response = await apiForAction(app.api, newAction(`kubectl ${verb}`)).request({
     method: 'PATCH',
     path,
@@ -31,5 +30,5 @@ export async function sendChange(app: App, { line, verb, printed, path, patchTyp
   app.log(answer);
   if (isFailure(response)) throw new Error(answer);
   flashKubectl(line, 'check');
-  if (app.clusterView.isOpen) await app.clusterView.showNewestEpisode({ hasLeft });
+  if (app.clusterView.isOpen) await app.clusterView.showNewestAction();
 }

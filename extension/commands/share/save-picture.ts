@@ -23,7 +23,7 @@ export const savePicture = defineCommand({
   async run({ clusterView, lab }, drawn) {
     // The view draws the pictures, and runs this command again with them.
     if (!Array.isArray(drawn)) {
-      if (lab.isRunning || clusterView.hasPreview) clusterView.askPicture();
+      if (lab.isRunning || clusterView.previews.isOpen) clusterView.askPicture();
       else void showInformation('There is no picture yet. Apply a manifest, or run “Kubelab: Preview Application”.');
       return;
     }

@@ -4,6 +4,7 @@ import { configMapText, deploymentText, podText, serviceText, together } from '.
 import { scenariosIn } from '../../test/stand-in/scenario.ts';
 import type { User } from '../../test/stand-in/user.ts';
 import { clicksLens, lensRowsOf } from '../../test/stand-in/lenses.ts';
+import { callFromPage } from '../../test/stand-in/cluster-page.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
 
@@ -105,7 +106,7 @@ scenario(
     await seesLenses(user);
     await user.runs('lookAt', { timeUs: 3_000_000 });
     const params = { on: true, cursor: { at: 'past', timeUs: 3_000_000 } };
-    user.window.panels.find('kubelab.cluster')?.fromPage.fire({ type: 'call', id: 1, method: 'follow', params });
+    callFromPage(user, { type: 'call', method: 'follow', params });
     await seesLenses(user, 0.5);
     await user.closesTab('paint.yaml');
     expect(['pods', 'configmaps'].map((plural) => user.app.store.isListed(plural))).toEqual([false, false]);

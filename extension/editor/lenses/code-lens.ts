@@ -111,7 +111,7 @@ class LensProvider implements vscode.CodeLensProvider {
       vscode.Disposable.from(addresses.onChange(() => this.#refresh())),
       vscode.Disposable.from(verdicts.onChange((objects) => this.#noteVerdicts(objects))),
       vscode.Disposable.from(app.secrecy.onChange(() => this.#requests.announce())),
-      vscode.Disposable.from(picture.onShowsPast(() => this.#requests.announce())),
+      vscode.Disposable.from(picture.shown.onPast(() => this.#requests.announce())),
     ];
   }
 
@@ -182,7 +182,7 @@ class LensProvider implements vscode.CodeLensProvider {
     forecasts: readonly (TextForecast | undefined)[],
   ): vscode.CodeLens[] {
     const { uri } = document;
-    const { showsPast } = this.#app.clusterView;
+    const showsPast = this.#app.clusterView.shown.isPast;
     const hidesCauses = this.#app.secrecy.hidesExplanations;
     const hidesEffects = hidesCauses || this.#app.lab.hasExam;
     const trafficTo = this.#trafficTo;

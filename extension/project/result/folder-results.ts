@@ -19,6 +19,7 @@ import { applyFix } from './apply-fix.ts';
 import { affectedBy, type FilePrints, printOf } from './file-prints.ts';
 import { isDeleted, RUNNING_PLURALS } from './is-deleted.ts';
 import { ResultDiagnostics } from './result-diagnostics.ts';
+import type { SpanId } from '../../../lab-cluster/index.ts';
 
 export interface KeptResult extends Omit<FolderResult, 'isOutdated' | 'isDeleted'> {
   /** Apply again repeats it. */
@@ -46,6 +47,11 @@ export class FolderResults implements vscode.Disposable {
   /** The keys of `prints` that differ now. */
   #changed = new Set<string>();
   #isDeleted = false;
+  #isOvertaken = false;
+  /** Grows with each new result, so that a late answer about an older one is dropped. */
+  #basis = 0;
+  /** The user's newest action that the result has been compared with. */
+  #seenAction: SpanId = 0;
   #isFixing = false;
   /** Both exist only while there is a result. */
   #watching: vscode.Disposable | undefined;
@@ -56,9 +62,7 @@ export class FolderResults implements vscode.Disposable {
     this.#subscriptions = vscode.Disposable.from(
       // A call fails only if the cluster has ended.
       services.lab.onOtherHistory(() => void this.#restore().catch(() => undefined)),
-      services.clusterView.results.onAction(
-        (action) => void this.#follow(action).catch((error: unknown) => showError(textOf(error))),
-      ),
+      services.lab.onState(() => void this.#noteNewerChange().catch(() => undefined)),
     );
   }
 
@@ -68,9 +72,10 @@ export class FolderResults implements vscode.Disposable {
 
   /** A result that is still being checked is not saved, because nothing would finish it after a reload. */
   keep(result: KeptResult | undefined): void {
-    const entries = result === undefined || result.state.type === 'checking' ? [] : [result];
-    this.#services.lab.call('memo', { name: MEMO, entries }).catch(() => undefined);
+    // The check of an Apply ends later, and keeps its result once more.
+    if (result?.request !== this.#kept?.request || result?.state.type === 'checking') this.#beginBasis(false);
     this.#use(result);
+    this.#save();
   }
 
   dispose(): void {
@@ -87,7 +92,38 @@ export class FolderResults implements vscode.Disposable {
     if (saved === undefined || this.#kept !== undefined) return;
     // A rewind may have gone back to before the Apply.
     if (saved.revision > (lab.state?.revision ?? 0)) this.keep(undefined);
-    else this.#use(saved);
+    else {
+      this.#beginBasis(saved.isOvertaken === true);
+      this.#use(saved);
+    }
+  }
+
+  #save(): void {
+    const result = this.#kept;
+    const isSaved = result !== undefined && result.state.type !== 'checking';
+    const entries = isSaved ? [{ ...result, isOvertaken: this.#isOvertaken }] : [];
+    this.#services.lab.call('memo', { name: MEMO, entries }).catch(() => undefined);
+  }
+
+  #beginBasis(isOvertaken: boolean): void {
+    this.#basis += 1;
+    this.#isOvertaken = isOvertaken;
+    this.#seenAction = this.#services.lab.state?.newest ?? 0;
+  }
+
+  /** A later change of the cluster puts the result out of date. A request, such as that of Open, doesn't. */
+  async #noteNewerChange(): Promise<void> {
+    const { lab } = this.#services;
+    const seen = this.#seenAction;
+    if (this.#kept === undefined || this.#isOvertaken || (lab.state?.newest ?? 0) <= seen) return;
+    this.#seenAction = lab.state?.newest ?? 0;
+    const basis = this.#basis;
+    const actions = await lab.call('actions', { limit: 5 });
+    const isChanged = actions.some(({ kind, root, isIncidental }) => kind === 'change' && root > seen && !isIncidental);
+    if (!isChanged || basis !== this.#basis) return;
+    this.#isOvertaken = true;
+    this.#publish();
+    this.#save();
   }
 
   #use(result: KeptResult | undefined): void {
@@ -115,6 +151,7 @@ export class FolderResults implements vscode.Disposable {
       state,
       isOutdated: this.#changed.size > 0,
       isDeleted: this.#isDeleted,
+      isOvertaken: this.#isOvertaken,
     });
   }
 
@@ -153,7 +190,7 @@ export class FolderResults implements vscode.Disposable {
     if (flipped.length > 0) this.#publish();
   }
 
-  async #follow(action: ResultAction): Promise<void> {
+  async follow(action: ResultAction): Promise<void> {
     const { columns, sources } = this.#services;
     if (this.#kept === undefined) return;
     const { request, state } = this.#kept;

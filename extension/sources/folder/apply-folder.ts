@@ -87,14 +87,13 @@ export async function applyFolder(
   );
   if (alone !== undefined && failures.length === 0) return finish(await alone(offered.length > 0 ? action : undefined));
   await options.before?.();
-  const hasLeft = app.clusterView.watchForLeaving();
   const progress = { location: vscode.ProgressLocation.Window, title: `Applying ${title}` };
   const sent = await vscode.window.withProgress(progress, () => sendPlan({ ...services, plan, action, hasStandIns }));
   await noteUnsent(app.lab, action, sent);
   // A folder's errors go on the card too, because a notification would vanish.
   const hasErrors = !isBare && (plan.failures.length > 0 || sent.some(({ ok }) => !ok));
   if (hasErrors || sent.some(({ change }) => change === 'created' || change === 'configured'))
-    await showRequest(app, hasLeft, isBare ? 'request' : 'application');
+    await showRequest(app, isBare ? 'request' : 'application');
   const place = plan.cause && { ...plan.cause, uri: host.uriOf(plan.cause.path) };
   const unsent = [...plan.failures, ...failures].map(
     (line, index): PlacedOutcome => ({

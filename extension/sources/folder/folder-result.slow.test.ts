@@ -5,11 +5,12 @@ import { triedFiles } from '../../../lab-cluster/features/try/testing.ts';
 import { flowService } from '../../../lab-cluster/manifests/project/needs/testing.ts';
 import type { ToAppPage } from '../../../webview/app-page/protocol.ts';
 import type { ProjectResult } from '../../../lab-cluster/pictures/result-types.ts';
-import type { FromView, ToView } from '../../../webview/protocol.ts';
 import { configMapText, deploymentText, serviceText, together } from '../../test/manifests.ts';
 import { withUser } from '../../test/stand-in/scenario.ts';
 import type { User } from '../../test/stand-in/user.ts';
-import { appPageType, clusterViewType } from '../../window/registry.ts';
+import { appPageType } from '../../window/registry.ts';
+import { callFromPage, stateInPage } from '../../test/stand-in/cluster-page.ts';
+import type { PageCall } from '../../../webview/testing/page-calls.ts';
 
 const path = (prefix: string): string =>
   `{ path: ${prefix}, pathType: Prefix, backend: { service: { name: web, port: { number: 80 } } } }`;
@@ -40,30 +41,25 @@ async function untilEnd(user: User): Promise<void> {
   for (let turn = 0; turn < 6; turn++) await user.call('skip', { ms: 20_000 }).then(() => user.waits(2));
 }
 
-function lastToView<Type extends ToView['type']>(user: User, type: Type) {
-  const received = (user.window.panels.find(clusterViewType)?.received ?? []) as readonly ToView[];
-  return received.findLast((message): message is ToView & { type: Type } => message.type === type);
-}
-
 /** Lets as little time pass as the card needs. */
 async function shownResult(user: User): Promise<ProjectResult> {
   for (let turn = 0; turn < 100; turn++) {
-    const { state } = lastToView(user, 'folderResult')?.result ?? {};
+    const { state } = stateInPage(user).result ?? {};
     if (state?.type === 'done') return state.result;
     await user.quietly(() => user.waits(0.2));
   }
   throw new Error('The card has no result.');
 }
 
-async function clicksInView(user: User, message: FromView): Promise<void> {
-  await user.does(`clicks ${message.type}`, () => user.window.panels.find(clusterViewType)?.fromPage.fire(message));
+async function clicksInView(user: User, message: PageCall): Promise<void> {
+  await user.does(`clicks ${message.type}`, () => callFromPage(user, message));
 }
 
 /** Clicks Open on the card, and lets the cluster run at its own speed until something opens. */
 async function clicksOpen(user: User, { addresses: [main] }: ProjectResult): Promise<void> {
   const { entrance } = main ?? expect.fail('The card has no address.');
   await clicksInView(user, { type: 'enter', command: 'openApp', object: entrance.object, entrance });
-  for (let turn = 0; turn < 50 && !(openedPage(user) ?? lastToView(user, 'showKnown')); turn++)
+  for (let turn = 0; turn < 50 && !(openedPage(user) ?? stateInPage(user).known); turn++)
     await user.quietly(() => user.waits(2));
 }
 
@@ -79,7 +75,7 @@ function problemsIn(user: User, file: string): readonly string[] {
     .map(({ range, source }) => `${source}, line ${range.start.line + 1}`);
 }
 
-const isOutdated = (user: User) => lastToView(user, 'folderResult')?.result?.isOutdated;
+const isOutdated = (user: User) => stateInPage(user).result?.isOutdated;
 const NOTIFICATIONS = /^ {2}(?:information|warning|error|pick|question|dialog):.*/m;
 
 test.each<[string, Record<string, string>, RegExp]>([
@@ -130,13 +126,13 @@ test.each<[string, Record<string, string>, RegExp]>([
     withUser({ files: { ...shop, ...files }, hasCluster: false }, async (user) => {
       await user.runs('applySource', 'workspace');
       const result = await shownResult(user);
-      expect(JSON.stringify(lastToView(user, 'folderResult'))).toMatch(told);
+      expect(JSON.stringify(stateInPage(user).result)).toMatch(told);
       expect(result.addresses[0]?.text).toMatch(/^https?:\/\/shop\.example\/$/);
       await clicksOpen(user, result);
       expect(user.transcript).not.toMatch(NOTIFICATIONS);
-      expect(lastToView(user, 'waitingToOpen')).toEqual({ type: 'waitingToOpen', text: undefined });
+      expect(stateInPage(user)).toHaveProperty('waitingToOpen', undefined);
       const { object = '', request } = openedPage(user) ?? {};
-      if (files['k8s/web.yaml']?.includes('my-shop')) expect(lastToView(user, 'showKnown')?.known.route.port).toBe(80);
+      if (files['k8s/web.yaml']?.includes('my-shop')) expect(stateInPage(user).known?.route.port).toBe(80);
       else
         expect((await user.call('loadPage', { entrance: object, ...request, browser: 'page' })).response?.status).toBe(
           200,
@@ -232,10 +228,7 @@ test('a double click on Fix and apply edits the file once', () =>
   withUser({ files: { 'k8s/web.yaml': wrongSelector } }, async (user) => {
     await user.runs('applySource', 'workspace');
     await shownResult(user);
-    const click = () =>
-      user.window.panels
-        .find(clusterViewType)
-        ?.fromPage.fire({ type: 'resultAction', action: { do: 'fix', finding: 0 } });
+    const click = () => callFromPage(user, { type: 'resultAction', action: { do: 'fix', finding: 0 } });
     await user.does('clicks twice', () => [click(), click()]);
     await untilEnd(user);
     expect(user.read('k8s/web.yaml')).toBe(wrongSelector.replace('wbe', 'web'));
@@ -275,7 +268,7 @@ test('Open waits for a database that is ready, but does not listen yet', () => {
     async (user) => {
       await user.runs('applySource', 'workspace');
       await clicksOpen(user, await shownResult(user));
-      expect(lastToView(user, 'showKnown')?.known.route.databases.map(({ text }) => text)).toEqual([
+      expect(stateInPage(user).known?.route.databases.map(({ text }) => text)).toEqual([
         expect.stringContaining('it’s open'),
       ]);
     },
@@ -284,7 +277,7 @@ test('Open waits for a database that is ready, but does not listen yet', () => {
 
 test('the result notices that its workload was deleted, and that it is back', () =>
   withUser({ files: { 'k8s/web.yaml': web() } }, async (user) => {
-    const isDeleted = () => lastToView(user, 'folderResult')?.result?.isDeleted;
+    const isDeleted = () => stateInPage(user).result?.isDeleted;
     await user.runs('applySource', 'workspace');
     await shownResult(user);
     expect(isDeleted()).toBe(false);
@@ -302,9 +295,7 @@ test('a cluster to which the user has added a node is kept, although a kind clus
     await user.waits(5);
     await user.runs('applySource', 'workspace');
     await shownResult(user);
-    expect(lastToView(user, 'folderResult')?.result?.cluster.join(' ')).toContain(
-      'since it has the nodes that you chose',
-    );
+    expect(stateInPage(user).result?.cluster.join(' ')).toContain('since it has the nodes that you chose');
   }));
 
 test('the result lasts over a reload, and says whether the files have changed since', () =>
@@ -357,7 +348,7 @@ test('a rewind to before the Apply takes the result and its problems away', () =
     await shownResult(user);
     await user.runs('rewind', { revision });
     await user.waits(2);
-    expect([lastToView(user, 'folderResult')?.result, problemsIn(user, 'k8s/web.yaml')]).toEqual([undefined, []]);
+    expect([stateInPage(user).result, problemsIn(user, 'k8s/web.yaml')]).toEqual([undefined, []]);
   }));
 
 test.each<[string, Record<string, string>, string, readonly string[]]>([
@@ -382,7 +373,7 @@ test.each<[string, Record<string, string>, string, readonly string[]]>([
       const result = await shownResult(user);
       expect(`${result.addresses[0]?.text} ${result.addresses[0]?.note}`).toBe(address);
       await clicksOpen(user, result);
-      const { route, lines } = lastToView(user, 'showKnown')?.known ?? expect.fail('The card has no route.');
+      const { route, lines } = stateInPage(user).known ?? expect.fail('The card has no route.');
       expect(route.hops.map(({ text }) => text)).toEqual([...hops, 'We assume your program is listening there.']);
       expect(route.databases.map(({ text }) => text)).toEqual([
         '**web** is set to use `postgres://postgres:***@db:5432/postgres`. We tried that port from its pod, and it’s open.',
@@ -405,7 +396,7 @@ test.each([
     async (user) => {
       await user.runs('applySource', 'workspace');
       await clicksOpen(user, await shownResult(user));
-      expect([openedPage(user) !== undefined, lastToView(user, 'showKnown') === undefined]).toEqual([isReal, isReal]);
+      expect([openedPage(user) !== undefined, stateInPage(user).known === undefined]).toEqual([isReal, isReal]);
     },
   ),
 );
@@ -425,7 +416,7 @@ test('a cluster with the user’s objects is kept, although the project describe
     await user.has(configMapText('mine'));
     await user.runs('applySource', 'workspace');
     await shownResult(user);
-    expect(lastToView(user, 'folderResult')?.result?.cluster.join(' ')).toContain(
+    expect(stateInPage(user).result?.cluster.join(' ')).toContain(
       'We kept your running cluster, since it has configmap/mine',
     );
     expect(await user.get('/api/v1/namespaces/default/configmaps/mine')).toMatchObject({ kind: 'ConfigMap' });

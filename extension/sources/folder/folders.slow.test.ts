@@ -1,12 +1,13 @@
 // Tests Apply and the preview on a folder, as the user meets them.
 import { expect, test } from 'vitest';
-import type { FromView, ToView } from '../../../webview/protocol.ts';
 import { configMapText } from '../../test/manifests.ts';
 import { chartWithDependency, fluxKustomization, sopsSecret, usesSecret, webText } from '../../test/repository.ts';
 import { smallCourse } from '../../test/small-course.ts';
 import { presses } from '../../test/stand-in/lesson-page.ts';
 import { scenariosIn, withUser } from '../../test/stand-in/scenario.ts';
 import type { User } from '../../test/stand-in/user.ts';
+import { callFromPage, stateInPage } from '../../test/stand-in/cluster-page.ts';
+import type { PageCall } from '../../../webview/testing/page-calls.ts';
 
 const scenario = scenariosIn(import.meta.dirname, /^ {2}context: .*\n/gm);
 
@@ -77,17 +78,14 @@ scenario(
   'asks which version to draw and apply, and nothing else if it needs nothing',
   { files: versions },
   async (user) => {
-    const sends = (message: FromView): Promise<unknown> =>
-      user.does(`the page sends ${message.type}`, () =>
-        user.window.panels.find('kubelab.cluster')?.fromPage.fire(message),
-      );
+    const sends = (message: PageCall | { readonly type: 'ready' }): Promise<unknown> =>
+      user.does(`the page sends ${message.type}`, () => callFromPage(user, message));
     await user.runs('applySource', user.uri('notes'));
     await user.answers('the whole folder').runs('applySource');
     await user.answers('prod').runs('previewApplication', user.uri(''));
     await sends({ type: 'ready' });
     await user.waits(1);
-    const messages = (user.window.panels.find('kubelab.cluster')?.received ?? []) as ToView[];
-    const { title, diagram, files } = messages.findLast((message) => message.type === 'preview')?.preview ?? {};
+    const { title, diagram, files } = stateInPage(user).preview ?? {};
     user.sees(
       `picture of ${title}`,
       diagram?.cards.map(({ key }) => key),
@@ -101,9 +99,7 @@ scenario(
     await user.writes('.kubelab/config.yaml', 'prefer: [dev]\n');
     await user.writes('broken.yaml', `${configMapText('broken')}\t[\n`);
     await user.runs('applySource', user.uri(''));
-    await user.does('follows the link on the card', () =>
-      user.window.panels.find('kubelab.cluster')?.fromPage.fire({ type: 'openRejected' }),
-    );
+    await user.does('follows the link on the card', () => callFromPage(user, { type: 'openRejected' }));
   },
 );
 

@@ -102,11 +102,11 @@ async function noted(
     outcomes.every(({ ok }) => ok),
   );
   if (step.type === 'overlay') {
-    app.clusterView.forgetSources(refs);
+    app.appliedFiles.forgetSources(refs);
     choices.noteOverlay(path, 'apply');
     return placedInSource(app, { source: { type: 'overlay', path }, namespace: plan.namespace }, outcomes);
   }
-  app.clusterView.noteSources({ uri, text }, outlines, refs);
+  app.appliedFiles.noteSources({ uri, text }, outlines, refs);
   await app.refusals.show(
     vscode.workspace.textDocuments.find((each) => String(each.uri) === String(uri)),
     outcomes,
@@ -151,7 +151,7 @@ async function install(
     app.lab.call('installRelease', params),
   );
   app.log(...lines);
-  app.clusterView.forgetSources(outcomes.flatMap(({ ref }) => ref ?? []));
+  app.appliedFiles.forgetSources(outcomes.flatMap(({ ref }) => ref ?? []));
   announce(app, step, manifest, ok);
   const target: Target = {
     source: { type: 'chart', path: chart, valueFiles },

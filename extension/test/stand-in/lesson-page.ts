@@ -1,8 +1,8 @@
 // What a user does and sees on the lesson page.
 import type { FromPage, Page, RunningPage } from '../../../webview/lesson/protocol.ts';
-import type { ToView } from '../../../webview/protocol.ts';
 import { flags, joined } from './screen.ts';
 import type { User } from './user.ts';
+import { stateInPage } from './cluster-page.ts';
 
 function lessonPage(user: User): Page | undefined {
   return user.window.panels.find('kubelab.lesson')?.received.at(-1) as Page | undefined;
@@ -25,8 +25,7 @@ export function seesPage(user: User): void {
 
 /** The strip of the lesson in the cluster view. */
 export function seesStrip(user: User): void {
-  const messages = (user.window.panels.find('kubelab.cluster')?.received ?? []) as readonly ToView[];
-  user.sees('strip', messages.findLast((message) => message.type === 'lesson')?.strip);
+  user.sees('strip', stateInPage(user).lesson);
 }
 
 function linesOf(page: Page): readonly string[] {

@@ -19,6 +19,7 @@ import type { Tree } from './trees.ts';
 import { Range, Selection, Uri } from './values.ts';
 import { useWorkbench } from './vscode.ts';
 import { type Settings, Workbench } from './workbench.ts';
+import { stateInPage } from './cluster-page.ts';
 
 /** The user looks at the window for this long after each action. */
 const GLANCE_MS = 100;
@@ -336,8 +337,11 @@ export class User {
   }
 
   #showInView(message: ToView): void {
-    const text = viewText(message);
-    if (text !== undefined) this.window.screen.show(`cluster view: ${message.type} ${text}`);
+    const show = (name: string, text: string | undefined) =>
+      text === undefined || this.window.screen.show(`cluster view: ${name} ${text}`);
+    const rejection = message.type === 'editorState' ? message.patch.rejection : undefined;
+    if (rejection?.isEdited === false) show('rejection', `${rejection.source}: ${rejection.sentence}`);
+    show(message.type, message.type === 'showKnown' ? stateInPage(this).known?.title : viewText(message));
   }
 
   #context(): object {
@@ -385,14 +389,8 @@ function viewText(message: ToView): string | undefined {
   switch (message.type) {
     case 'showEpisode':
       return message.episode.title;
-    case 'rejection':
-      return message.rejection?.isEdited === false
-        ? `${message.rejection.source}: ${message.rejection.sentence}`
-        : undefined;
     case 'showResult':
       return 'of the folder';
-    case 'showKnown':
-      return message.known.title;
     case 'select':
     case 'highlight':
       return message.object;

@@ -30,9 +30,10 @@ const flow: Flow = { ...packetFlow, path, steps };
 const walk = the.walkOf(['client'], { flow });
 const shown = () => texts('.crumb-here b,.step[aria-current] i');
 
-async function open(tab: Tab = 'cluster') {
+async function open(tab: Tab = 'cluster', line = '') {
   const view = await openView(the.smallScene, {
     tab,
+    api: { findLine: () => Promise.resolve(line) },
     answers: { packet: () => walk, failedRequest: () => walk, flow: () => flow },
   });
   await import('../box-code.ts');
@@ -59,7 +60,7 @@ test.each([
   const view = await open();
   const strip = { place: 'Lesson', title: 'This task', hidesCauses: false };
   for (const each of [strip, { ...strip, title, hidesAnswer: true }, { ...strip, title }])
-    await view.receive({ type: 'lesson', strip: each });
+    await view.editorState({ lesson: each });
   expect(view.state.subject.kind).toBe(kind);
 });
 
@@ -86,9 +87,8 @@ test('the keys and a click on a folded Service open another connection', async (
 });
 
 test('the card leads to the line of a field, and sends requests', async () => {
-  const view = await open();
-  for (const message of view.sent())
-    if (message.type === 'findLine') await view.receive({ type: 'result', id: message.id, result: 'api.yaml:34' });
+  const view = await open('cluster', 'api.yaml:34');
+  view.sent();
   await pass();
   expect(texts('.card .evidence-source')).toEqual(['api.yaml, line 34']);
   await choose('Show targetPort in the YAML');
@@ -140,7 +140,7 @@ test('a drill hides the cause in the picture, the text and the explanation', asy
   const view = await open();
   await press('t');
   expect(texts('.text-view li').join()).toContain('failed here: 3000 closed');
-  await view.receive({ type: 'lesson', strip: { place: 'Drill', title: 'Drill', hidesCauses: true } });
+  await view.editorState({ lesson: { place: 'Drill', title: 'Drill', hidesCauses: true } });
   for (const key of ['w', 't', 'w']) {
     await press(key);
     expect(document.body.textContent).not.toMatch(/3000|api-0/);

@@ -4,20 +4,26 @@ import type { EditQuestion } from '../../../lab-cluster/pictures/inside/what-if/
 import type { Screen } from '../../frame/screen.ts';
 import type { Story } from '../../frame/story.ts';
 import { nameOf } from '../../store/format.ts';
-import { shownComparison, type TriedEdit } from '../../store/opened-box.ts';
+import type { Trial } from '../../store/opened-box.ts';
 import { markedText } from '../../store/steps.ts';
 import type { ScreenContext } from '../../screens/screen-parts.ts';
 import { boxTrail } from '../box-trail.ts';
 import type { ResultScreens } from './result-screen.ts';
+import { isOutdated } from '../../store/basis.ts';
+import type { Offer } from '../../store/caption.ts';
+import { levelOf, shownComparison } from '../../store/levels.ts';
 
-export function editScreen(context: ScreenContext, whatIf: TriedEdit, results: ResultScreens): Screen {
+export function editScreen(context: ScreenContext, whatIf: Trial, results: ResultScreens): Screen {
   const { view, conductor } = context;
   const { closeEdit } = conductor.boxes.whatIfs;
-  const box = view.opened?.box;
+  const box = levelOf(view, 'box')?.box;
   const own = { label: box === undefined ? `What if: ${titleOf(whatIf.question)}` : 'Repair', leave: closeEdit };
   const trail = [...(box === undefined ? [] : boxTrail(context, box)), own];
   const comparison = shownComparison(view);
-  if (comparison !== undefined) return results.screenOf(context, { trail, whatIf, comparison });
+  if (comparison !== undefined) {
+    const screen = results.screenOf(context, { trail, whatIf, comparison });
+    return isOutdated(whatIf.basis, view.lab) ? { ...screen, story: outdatedStory(whatIf) } : screen;
+  }
   return {
     trail,
     clock: { kind: 'copy' },
@@ -34,7 +40,19 @@ function titleOf(question: EditQuestion): string {
   return 'broken' in question ? nameOf(question.broken) : question.files.map(({ name }) => name).join(', ');
 }
 
-function waitingStory({ question, state }: TriedEdit): Story {
+/** The verdict may no longer be true, so the card neither repeats it nor offers to keep the change. */
+function outdatedStory({ question }: Trial): Story {
+  const back: Offer = { label: 'Back to your cluster', icon: 'close', do: 'whatIf', action: 'closeEdit' };
+  const again: Offer = { label: 'Try it again', do: 'tryEdit', question };
+  return {
+    tone: 'plain',
+    sign: { icon: 'clock' },
+    sentence: 'This What if is **out of date**. It ran on a copy of your cluster from before your last action.',
+    offers: [back, again],
+  };
+}
+
+function waitingStory({ question, state }: Trial): Story {
   const sign = { hexagon: 'fork', ink: 'decide' } as const;
   if (state?.stage === 'refused') {
     const back = { label: 'Back to your cluster', icon: 'close', do: 'whatIf', action: 'closeEdit' } as const;

@@ -16,7 +16,7 @@ import type { Crumb, Screen, TimeTrack, Transport } from '../../frame/screen.ts'
 import type { Story } from '../../frame/story.ts';
 import type { Cell, Offer } from '../../store/caption.ts';
 import { memo } from '../../store/memo.ts';
-import { shownComparison, type WhatIfRun } from '../../store/opened-box.ts';
+import type { WhatIfRun } from '../../store/opened-box.ts';
 import { markedText } from '../../store/steps.ts';
 import type { ViewStore } from '../../store/view-store.ts';
 import type { WhatIfs } from '../../store/what-ifs.ts';
@@ -26,6 +26,7 @@ import { paintedSvg } from '../box-picture.ts';
 import { InstantPlayer } from '../instant-player.ts';
 import { instantsOf } from '../lane-instants.ts';
 import './styles.ts';
+import { shownComparison } from '../../store/levels.ts';
 
 interface Shown {
   readonly trail: readonly Crumb[];

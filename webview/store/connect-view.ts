@@ -1,0 +1,75 @@
+// Puts the parts of the view together, and passes each message of the extension to the part that it's for.
+import { changesOf, type EditorState, type ToView } from '../protocol.ts';
+import type { CodeLoader } from './boxes.ts';
+import { Conductor } from './conductor.ts';
+import { createHostLink, type EditorApi, type HostLink } from './host-link.ts';
+import { isOpen } from './levels.ts';
+import { Navigator } from './navigation.ts';
+import type { BoxPainter } from './saved-picture.ts';
+import { loadSaved, saveChanges } from './saved-view.ts';
+import type { ViewStore } from './view-store.ts';
+
+export interface ConnectedView {
+  readonly conductor: Conductor;
+  readonly host: HostLink;
+  /** Restores the saved view, and tells the extension that the page is ready. */
+  start(): void;
+  take(message: ToView): void;
+}
+
+export function connectView(store: ViewStore, editor: EditorApi, loadPainter: CodeLoader<BoxPainter>): ConnectedView {
+  const host = createHostLink(editor);
+  const conductor = new Conductor(store, host, loadPainter);
+  const navigator = new Navigator(store, conductor);
+  saveChanges(store, editor);
+  reportChanges(store, host);
+
+  function start(): void {
+    const { part, root } = loadSaved(editor.getState());
+    store.dispatch({ do: 'restore', part });
+    if (root !== undefined) conductor.feeds.restoreReplay(root);
+    editor.postMessage({ type: 'ready' });
+  }
+
+  function takeState(changes: Partial<EditorState>): void {
+    // The first replay may still be waiting for its steps, and would cover the rejection.
+    if (changes.rejection?.isEdited === false) conductor.replays.stop();
+    store.dispatch({ do: 'editorState', changes });
+  }
+
+  function take(message: ToView): void {
+    switch (message.type) {
+      case 'rpc':
+        return host.take(message);
+      case 'sync':
+        return void requestAnimationFrame(() => editor.postMessage({ type: 'synced' }));
+      case 'editorState':
+        return takeState(changesOf(message));
+      case 'state':
+        return conductor.feeds.takeLab(message.state);
+      case 'picture':
+        return store.dispatch({ do: 'picture', delta: message.delta, cursor: message.cursor });
+      case 'application':
+        return store.dispatch({ do: 'application', news: message });
+      case 'packetSeen':
+        return conductor.paths.notice(message.walk);
+      default:
+        return navigator.go(message);
+    }
+  }
+
+  return { conductor, host, start, take };
+}
+
+/** Tells the extension when a replay begins or ends, and when the user has left the preview that it draws. */
+function reportChanges(store: ViewStore, { extension }: HostLink): void {
+  let last = store.state;
+  store.subscribe(() => {
+    const before = last;
+    const { state } = store;
+    last = state;
+    if (before.playing !== state.playing) extension.noteReplay({ isPlaying: state.playing });
+    const hasLeftPreview = isOpen(before, 'preview') && !isOpen(state, 'preview');
+    if (hasLeftPreview && state.hasPreviewInEditor) extension.closePreview();
+  });
+}

@@ -1,0 +1,8 @@
+// Shows an error in the view's message bar.
+import type { ViewStore } from './view-store.ts';
+
+export type Fail = (error: unknown) => void;
+
+export function failIn(store: ViewStore): Fail {
+  return (error) => store.dispatch({ do: 'problem', text: error instanceof Error ? error.message : String(error) });
+}

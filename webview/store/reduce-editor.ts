@@ -1,0 +1,64 @@
+// How the view follows the state of the extension. Most of it is only stored, but some changes open or close a level.
+import { type EditorState, firstEditorState, type LessonStrip, type RejectedApply } from '../protocol.ts';
+import { isOpen, without } from './levels.ts';
+import { givingWay, withLessonBox, withLevel, withLevels, withPreview } from './reduce-levels.ts';
+import { clusterNow, withoutPath, withSubject } from './reduce-subject.ts';
+import { withLesson } from './tabs.ts';
+import { initialState, type ViewState } from './view-state.ts';
+
+export function withEditorState(before: ViewState, changes: Partial<EditorState>): ViewState {
+  const { lesson, rejection, preview, isFilmOpen, ...stored } = changes;
+  let state: ViewState = { ...before, ...stored };
+  if ('lesson' in changes) state = withStrip(state, lesson);
+  if ('preview' in changes) state = withPreview({ ...state, hasPreviewInEditor: preview !== undefined }, preview);
+  if ('rejection' in changes) state = withRejection(state, rejection);
+  if (isFilmOpen === true) state = withLevel(state, { kind: 'film' });
+  return withoutLostLevels(before, state);
+}
+
+/** A level ends with its content. A result also gives way to the action that has made it out of date. */
+function withoutLostLevels(before: ViewState, state: ViewState): ViewState {
+  const isLost = (field: 'result' | 'known' | 'film') => before[field] !== undefined && state[field] === undefined;
+  const isOvertaken = state.result?.isOvertaken === true && before.result?.isOvertaken === false;
+  let { levels } = state;
+  if (isLost('result') || isOvertaken) levels = without(levels, 'result');
+  if (isLost('known')) levels = without(levels, 'known');
+  if (isLost('film')) levels = without(levels, 'film', 'fromFilm');
+  return withLevels(state, levels);
+}
+
+/** It stays when a cluster ends, because the extension sends only changes. */
+export function editorStateOf(state: ViewState): Partial<ViewState> {
+  const fields = [...Object.keys(firstEditorState), 'hasPreviewInEditor'];
+  return Object.fromEntries(Object.entries(state).filter(([field]) => fields.includes(field)));
+}
+
+function withStrip(before: ViewState, strip: LessonStrip | undefined): ViewState {
+  const isNewQuestion = strip?.hidesAnswer === true && strip.title !== before.lesson?.title;
+  // A request of an earlier task would cover the experiment that follows a question.
+  const state = isNewQuestion ? withoutPath(before) : before;
+  return {
+    ...withLessonBox(state, strip),
+    ...(strip?.showsSystemPods !== state.lesson?.showsSystemPods && {
+      showsSystemPods: strip?.showsSystemPods === true,
+      drawing: firstDrawing(strip),
+    }),
+    lesson: strip,
+    tabs: withLesson(state.tabs, strip),
+  };
+}
+
+export function firstDrawing(strip: LessonStrip | undefined): ViewState['drawing'] {
+  return strip?.showsSystemPods === true ? { ...initialState.drawing, toggled: ['kube-system'] } : initialState.drawing;
+}
+
+/**
+ * A new one takes the card from a selection or a replay, because no notification may tell of it. A page that has just
+ * loaded stays where the user has left it.
+ */
+function withRejection(state: ViewState, rejection: RejectedApply | undefined): ViewState {
+  if (rejection === undefined) return { ...state, rejection, withdrawn: state.rejection?.after };
+  const isNewest = state.lab !== undefined && rejection.after >= (state.lab?.newest ?? 0);
+  if (rejection.isEdited || !isNewest || isOpen(state, 'preview')) return { ...state, rejection };
+  return withSubject({ ...givingWay(state, 'newerAction'), rejection }, clusterNow);
+}

@@ -1,0 +1,154 @@
+// How the state of the view changes when a level opens, closes or goes out of date.
+import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
+import type { LessonStrip, Preview } from '../protocol.ts';
+import { basisOf, isOutdated } from './basis.ts';
+import {
+  after,
+  change,
+  isOpen,
+  leave,
+  type Level,
+  type LevelKind,
+  type LevelOf,
+  levelOf,
+  type Occasion,
+  open,
+  previewOf,
+  without,
+} from './levels.ts';
+import type { OpenedBox } from './opened-box.ts';
+import { clusterNow, withSubject } from './reduce-subject.ts';
+import { sceneOf } from './subject.ts';
+import type { ViewState } from './view-state.ts';
+
+type LevelChange = {
+  [Kind in LevelKind]: { readonly do: 'changeLevel'; readonly kind: Kind; readonly part: Partial<LevelOf<Kind>> };
+}[LevelKind];
+
+export type LevelAction =
+  | { readonly do: 'open'; readonly level: Exclude<Level, { readonly kind: 'box' | 'preview' }> }
+  | { readonly do: 'openBox'; readonly address: BoxAddress }
+  | { readonly do: 'leave'; readonly kind: LevelKind }
+  | { readonly do: 'giveWay'; readonly to: Occasion }
+  | LevelChange;
+
+export function reduceLevels(state: ViewState, action: LevelAction): ViewState {
+  switch (action.do) {
+    case 'open':
+      return withLevel(state, action.level);
+    case 'openBox':
+      return withBox(state, action.address);
+    case 'leave':
+      return withLevels(state, leave(state.levels, action.kind));
+    case 'giveWay':
+      return givingWay(state, action.to);
+    case 'changeLevel':
+      return withLevels(state, change<LevelKind>(state.levels, action.kind, action.part));
+  }
+}
+
+/** The subject of a preview ends with its level. */
+export function withLevels(state: ViewState, levels: readonly Level[]): ViewState {
+  if (levels === state.levels) return state;
+  const next = { ...state, levels };
+  return state.subject.kind === 'preview' && !isOpen(next, 'preview') ? withSubject(next, clusterNow) : next;
+}
+
+export function withLevel(state: ViewState, level: Level): ViewState {
+  // The user has already arrived at the film's request, which may have opened a box.
+  const box = level.kind === 'fromFilm' ? levelOf(state, 'box') : undefined;
+  const levels = open(state.levels, level);
+  return withLevels(state, box === undefined ? levels : open(levels, box));
+}
+
+export function givingWay(state: ViewState, occasion: Occasion): ViewState {
+  return pushedAside(state, after(state.levels, occasion));
+}
+
+/** The user didn't close these levels, so they may want to see a finished trial again. */
+function pushedAside(state: ViewState, levels: readonly Level[]): ViewState {
+  const trial = levelOf(state, 'trial');
+  const isWorthKeeping = trial?.state?.stage === 'done' && !isOpen({ levels }, 'trial');
+  return withLevels(isWorthKeeping ? { ...state, lastTrial: trial } : state, levels);
+}
+
+/** A What if describes the cluster that it has copied, so it gives way when the user changes that cluster. */
+export function withoutOutdated(before: ViewState, state: ViewState): ViewState {
+  const hasChanged = before.lab?.phase === 'running' && isOutdated(basisOf(before.lab), state.lab);
+  const levels = hasChanged ? without(state.levels, 'whatIf', 'trial') : state.levels;
+  return pushedAside(state, isKnownOutdated(state) ? without(levels, 'known') : levels);
+}
+
+/** A later request says nothing against a known route, but a later change may. */
+function isKnownOutdated({ known, allActions }: ViewState): boolean {
+  return known !== undefined && allActions.some(({ kind, root }) => kind === 'change' && root > known.walk.span);
+}
+
+/** The way back to a film ends with the request or the box to which the film has led. */
+export function withoutStaleWayToFilm(state: ViewState): ViewState {
+  const isStale = state.levels.at(-1)?.kind === 'fromFilm' && sceneOf(state.subject).kind === 'cluster-now';
+  return isStale ? withLevels(state, leave(state.levels, 'fromFilm')) : state;
+}
+
+function withBox(state: ViewState, address: BoxAddress): ViewState {
+  if (state.lesson?.hidesCauses === true) return state;
+  const before = levelOf(state, 'box');
+  return withLevel(state, {
+    kind: 'box',
+    address,
+    // The old box stays on screen until the new one has arrived.
+    box: before?.box,
+    selected: address.name === before?.address.name ? before.selected : undefined,
+    via: viaOf(before, address),
+  });
+}
+
+/**
+ * The way only leads inward: from a workload to any other box, and from any box to a pod. So Back never goes in
+ * circles.
+ */
+function viaOf(opened: OpenedBox | undefined, { kind, name }: BoxAddress): OpenedBox['via'] {
+  if (name === opened?.address.name) return opened.via;
+  const from = opened?.box;
+  if (from === undefined || kind === 'workload') return undefined;
+  if (from.address.kind === kind) return opened?.via;
+  return from.kind === 'workload' || kind === 'pod' ? { label: from.title, address: from.address } : undefined;
+}
+
+/**
+ * A new version of the same files keeps the current problem and the selection, unless the user has just typed a new
+ * problem.
+ */
+export function withPreview(state: ViewState, preview: Preview | undefined): ViewState {
+  if (preview === undefined) return withLevels(state, without(state.levels, 'preview'));
+  const before = previewOf(state);
+  const isSame = before?.title === preview.title;
+  const known = new Set(isSame ? before.diagram.problems.map(({ key }) => key) : []);
+  const added = preview.diagram.problems.findIndex(({ key }) => !known.has(key));
+  if (isSame && added < 0) return withLevels(state, change(state.levels, 'preview', { preview }));
+  const subject = { kind: 'preview', problem: Math.max(0, added), selected: '' } as const;
+  return withSubject(withLevel(state, { kind: 'preview', preview }), subject);
+}
+
+/**
+ * A task opens its box once, so the user can close it. The next task shows its own picture, and a drill has no boxes.
+ */
+export function withLessonBox(state: ViewState, strip: LessonStrip | undefined): ViewState {
+  const { lesson, levels } = state;
+  if (strip?.hidesCauses === true) return withLevels(state, without(levels, 'box', 'whatIf', 'trial'));
+  const isSameBox = JSON.stringify(strip?.box) === JSON.stringify(lesson?.box);
+  if (isSameBox && (lesson === undefined || strip?.title === lesson.title)) return state;
+  if (strip?.box === undefined || isOpen(state, 'film')) return withLevels(state, without(levels, 'box', 'whatIf'));
+  const box = isSameBox ? levelOf(state, 'box')?.box : undefined;
+  return withLevel(state, { kind: 'box', address: strip.box, isOfLesson: true, box });
+}
+
+/** The film of a check outlives the clusters that replay its moments, and a preview needs no cluster. */
+export function levelsAfterCluster(state: ViewState): readonly Level[] {
+  const film = levelOf(state, 'film');
+  if (film !== undefined && film.traffic === undefined) return [film];
+  const preview = levelOf(state, 'preview');
+  if (preview !== undefined) return [preview];
+  const address = state.lesson?.box;
+  return address === undefined ? [] : [{ kind: 'box', address, isOfLesson: true }];
+}

@@ -1,0 +1,63 @@
+// Saves where the user is in the stack of levels. What a level shows is computed again after a reload.
+import { isBoxAddress } from '../../lab-cluster/pictures/inside/box-address.ts';
+import type { BoxAddress, BoxLink } from '../../lab-cluster/pictures/inside/box-types.ts';
+import type { EditQuestion } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
+import type { Basis } from './basis.ts';
+import { type Level, open } from './levels.ts';
+
+export type SavedLevel =
+  | { readonly kind: 'result' | 'known' | 'requests' | 'legend' }
+  | { readonly kind: 'box'; readonly address: BoxAddress; readonly via?: BoxLink | undefined }
+  | { readonly kind: 'trial'; readonly question: EditQuestion; readonly basis: Basis };
+
+export function savedLevels(levels: readonly Level[]): readonly SavedLevel[] {
+  return levels.flatMap((level) => savedLevel(level) ?? []);
+}
+
+/** The extension opens a preview and the film of a check again, and a lesson its box. */
+function savedLevel(level: Level): SavedLevel | undefined {
+  switch (level.kind) {
+    case 'result':
+    case 'known':
+    case 'requests':
+    case 'legend':
+      return { kind: level.kind };
+    case 'box':
+      return level.isOfLesson === true ? undefined : { kind: 'box', address: level.address, via: level.via };
+    case 'trial':
+      return { kind: 'trial', question: level.question, basis: level.basis };
+    default:
+      return undefined;
+  }
+}
+
+/** Leaves out every level that it doesn't know, or that has a value of a wrong type. */
+export function loadLevels(saved: unknown): readonly Level[] {
+  const all: readonly (SavedLevel | null)[] = Array.isArray(saved) ? saved : [];
+  return all.flatMap((level) => (level && loadLevel(level)) ?? []).reduce(open, []);
+}
+
+function loadLevel(saved: SavedLevel): Level | undefined {
+  switch (saved.kind) {
+    case 'result':
+    case 'known':
+    case 'requests':
+    case 'legend':
+      return { kind: saved.kind };
+    case 'box': {
+      const via = isBoxAddress(saved.via?.address) ? saved.via : undefined;
+      return isBoxAddress(saved.address) ? { kind: 'box', address: saved.address, via, isRestored: true } : undefined;
+    }
+    case 'trial': {
+      const { question, basis } = saved;
+      return isQuestion(question) && typeof basis?.newest === 'number' ? { kind: 'trial', question, basis } : undefined;
+    }
+    default:
+      return undefined;
+  }
+}
+
+function isQuestion(question: EditQuestion | undefined): boolean {
+  if (typeof question !== 'object' || question === null) return false;
+  return 'broken' in question ? typeof question.broken === 'string' : Array.isArray(question.files);
+}
