@@ -71,31 +71,37 @@ export class VerdictFeed implements LabFeature {
     this.#lab.post({ event: 'verdicts', verdicts });
   }
 
-  /**
-   * The same value until a row changes. If it is too early to compute them, it returns the last ones, and the lab asks
-   * again later.
-   */
+  /** The same value until a row changes. Undefined means now. */
   at(cluster: Cluster, timeUs: Micros | undefined): Verdicts {
     if (this.#lab.isBooting || this.#lab.isPreparing) return NONE;
+    return timeUs === undefined ? this.#ofPresent(cluster) : this.#ofPast(cluster, timeUs);
+  }
+
+  /** There's no pause here, because the last result is of another moment. A drag waits for each picture anyway. */
+  #ofPast(cluster: Cluster, timeUs: Micros): Verdicts {
+    const kept = this.#past;
+    const signature = `${timeUs} ${cluster.faults.hidesCauses}`;
+    if (signature !== kept.signature) kept.verdicts = keepUnchanged(kept.verdicts, cluster.verdicts(timeUs));
+    kept.signature = signature;
+    return kept.verdicts;
+  }
+
+  /** If it's too early to compute them, it returns the last ones, and the lab asks again later. */
+  #ofPresent(cluster: Cluster): Verdicts {
     const { platform } = this.#lab;
-    const kept = timeUs === undefined ? this.#live : this.#past;
-    const isSettling = (): boolean => timeUs === undefined && kept.verdicts.problems.some(({ isNew }) => isNew);
-    const instant = (): string =>
-      timeUs === undefined
-        ? `${cluster.revision} ${cluster.lifeCount} ${cluster.parts.application.callsVersion} ${isSettling() ? cluster.nowUs : ''}`
-        : `${timeUs}`;
-    const signature = (): string => `${instant()} ${cluster.faults.hidesCauses}`;
+    const kept = this.#live;
+    const isSettling = (): boolean => kept.verdicts.problems.some(({ isNew }) => isNew);
+    const signature = (): string => {
+      const { revision, lifeCount, parts, faults, nowUs } = cluster;
+      return [revision, lifeCount, parts.application.callsVersion, faults.hidesCauses, isSettling() && nowUs].join();
+    };
     if (signature() === kept.signature) return kept.verdicts;
     const startMs = platform.nowMs();
     if (startMs >= kept.nextMs) {
-      kept.verdicts = keepUnchanged(
-        kept.verdicts,
-        timeUs === undefined ? this.#now(cluster, startMs) : cluster.verdicts(timeUs),
-      );
+      kept.verdicts = keepUnchanged(kept.verdicts, this.#now(cluster, startMs));
       kept.signature = signature();
       const endMs = platform.nowMs();
-      const leastMs = timeUs === undefined ? MIN_LIVE_PAUSE_MS : 0;
-      kept.nextMs = endMs + Math.min(MAX_PAUSE_MS, Math.max(leastMs, (endMs - startMs) * PAUSE_FACTOR));
+      kept.nextMs = endMs + Math.min(MAX_PAUSE_MS, Math.max(MIN_LIVE_PAUSE_MS, (endMs - startMs) * PAUSE_FACTOR));
       if (!isSettling()) return kept.verdicts;
     }
     this.#cancelLater ??= platform.after(kept.nextMs - startMs, () => {

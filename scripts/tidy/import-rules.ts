@@ -364,6 +364,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       ...lab('host/downloads', 'host/node/downloads/load-node-downloads.ts', 'host/browser/stored-text.ts'),
       'webview/home/teach/protocol.ts',
       'webview/protocol.ts',
+      'webview/extension-api.ts',
       'webview/lesson/protocol.ts',
       'webview/tour/protocol.ts',
       'webview/exam/protocol.ts',
@@ -442,6 +443,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: lab(
       'pictures',
       'migrations/window-layout.ts',
+      'migrations/view-levels.ts',
       'explain/judge/machinery.ts',
       ...['architecture', 'own-rows.ts', 'row-order.ts', 'etcd-words.ts', 'process-names.ts'].map(
         (name) => `explain/view-model/${name}`,
@@ -464,6 +466,6 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'features/course/solution/solution-parts.ts',
     ),
     types: lab('index.ts', 'host/protocol.ts'),
-    packages: ['lit', 'markdown-it', '@vscode/webview-ui-toolkit'],
+    packages: ['lit', 'markdown-it', '@vscode/webview-ui-toolkit', 'birpc'],
   },
 };

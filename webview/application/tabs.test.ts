@@ -80,6 +80,7 @@ test('a selected node is shown in the Architecture picture until the selection e
   view.conductor.selectObject('nodes/node-1');
   tabs.push(shownTab(view.state));
   view.conductor.clear();
+  await pass();
   expect([...tabs, shownTab(view.state)]).toEqual(['application', 'cluster', 'application']);
 });
 

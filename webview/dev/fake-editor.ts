@@ -15,9 +15,7 @@ const noApplication = {
 export function createFakeEditor(scene: Scene): FakeExtension {
   let lab: LabState | null = scene.lab;
   const { diagram, traffic } = scene.application ?? noApplication;
-  // A test may have ended, and removed its page's globals, before the last answer is sent.
-  const dispatch = dispatchEvent;
-  const send = (message: ToView) => queueMicrotask(() => dispatch(new MessageEvent('message', { data: message })));
+  const send = (message: ToView) => queueMicrotask(() => dispatchEvent(new MessageEvent('message', { data: message })));
 
   function change(part: Partial<LabState>): LabState | null {
     lab = lab === null ? null : { ...lab, ...part };

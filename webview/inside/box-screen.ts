@@ -15,7 +15,7 @@ import { selectedName, shownFlow } from '../store/subject.ts';
 import type { ViewStore } from '../store/view-store.ts';
 import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
-import { clockOf, explanationOf, type ScreenContext, selectionTitle, transportOf } from '../screens/screen-parts.ts';
+import { clockAt, explanationOf, type ScreenContext, selectionTitle, transportOf } from '../screens/screen-parts.ts';
 import './box-lanes.ts';
 import './box-picture.ts';
 import { boxStory, replayedStep } from './box-story.ts';
@@ -78,7 +78,7 @@ export class BoxScreens {
     const { picture, time } = this.#picture(context, box, opened, lanes);
     return {
       trail,
-      clock: clockOf(view),
+      clock: clockAt(view.goal, view.lab),
       picture,
       story: whatIf ? fieldStory(whatIf) : boxStory(view, box),
       explanation: whatIf ? undefined : boxExplanation(context, box),

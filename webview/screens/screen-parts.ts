@@ -10,6 +10,7 @@ import { placeOf } from '../store/places.ts';
 import { shownRequest } from '../store/shown-request.ts';
 import { explanationColumns, pictureOf, shownFlow } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
+import type { Cursor } from '../../lab-cluster/host/protocol.ts';
 
 export interface ScreenContext {
   readonly view: ViewState;
@@ -19,8 +20,8 @@ export interface ScreenContext {
   readonly explainWidth: number;
 }
 
-export function clockOf({ goal, lab }: ViewState): Clock {
-  return goal.at === 'past' ? replayClock(goal.timeUs, lab) : { kind: 'now' };
+export function clockAt(instant: Cursor, lab: ViewState['lab']): Clock {
+  return instant.at === 'past' ? replayClock(instant.timeUs, lab) : { kind: 'now' };
 }
 
 export function replayClock(timeUs: number, lab: ViewState['lab']): Clock {

@@ -30,7 +30,7 @@ import { insideOffer, storyOf } from '../stories/caption-story.ts';
 import { faultyFieldOf } from '../stories/step-field.ts';
 import { addStyles } from '../theme/styles.ts';
 import {
-  clockOf,
+  clockAt,
   explanationOf,
   hiddenStory,
   replayCrumbs,
@@ -60,7 +60,7 @@ export function tabScreen(context: ScreenContext, themeVersion: number): Screen 
       : html`<kl-open .conductor=${conductor} .view=${view}></kl-open>`;
   return {
     trail: [...replay, ...(sequence?.crumbs ?? [])],
-    clock: clockOf(view),
+    clock: clockAt(view.cursor, view.lab),
     picture: html`${sequence?.isShown ? withSequence(context) : tabPicture(context, themeVersion)}${opener}`,
     story,
     explanation: isHidden ? undefined : explanationOf(context, explainTitle(view, story)),

@@ -19,11 +19,12 @@ export function knownApplication(view: ViewData): Application | undefined {
   const { application, cursor, picture, sources, faultyLines } = view;
   if (application === undefined) return undefined;
   const diagram = lasting(application.diagram, picture.problems, sources, faultyLines);
-  // The two answers arrive one after the other. Calls of another instant must not explain this one.
+  // Beside the Architecture picture, the diagram may be of another instant. Its calls must not explain this one.
+  const isOfPicture = cursor.at === 'past' ? application.timeUs === cursor.timeUs : !application.isPast;
   return {
     ...application,
     diagram,
-    traffic: application.isPast === (cursor.at === 'past') ? application.traffic : noTraffic,
+    traffic: isOfPicture ? application.traffic : noTraffic,
   };
 }
 

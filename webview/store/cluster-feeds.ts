@@ -2,13 +2,14 @@
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import type { Explanation, SpanId } from '../../lab-cluster/index.ts';
 import { overviewText, verdictCounts } from './attention.ts';
-import { applicationFeed, clusterFeed, CursorMover } from './cursor-mover.ts';
+import { CursorMover } from './cursor-mover.ts';
 import { createExplainer } from './explainer.ts';
 import { type Fail, failIn } from './failure.ts';
 import type { HostLink } from './host-link.ts';
 import { Poller } from './poller.ts';
 import type { Replays } from './replays.ts';
 import type { ViewStore } from './view-store.ts';
+import { MomentJoiner, type PictureNews } from './moment-joiner.ts';
 
 export class ClusterFeeds {
   readonly #store: ViewStore;
@@ -16,7 +17,8 @@ export class ClusterFeeds {
   readonly #fail: Fail;
   readonly #explainer: ReturnType<typeof createExplainer>;
   readonly #poller: Poller;
-  readonly #pictures: readonly CursorMover[];
+  readonly #cursor: CursorMover;
+  readonly #moments: MomentJoiner;
 
   constructor(store: ViewStore, host: HostLink, replays: Replays) {
     this.#store = store;
@@ -24,9 +26,10 @@ export class ClusterFeeds {
     this.#fail = failIn(store);
     this.#explainer = createExplainer(store, host);
     this.#poller = new Poller(store, host);
-    this.#pictures = [clusterFeed(host), applicationFeed(host)].map((feed) => new CursorMover(store, feed, this.#fail));
+    this.#cursor = new CursorMover(store, host, this.#fail);
+    this.#moments = new MomentJoiner(store);
     store.subscribe(() => {
-      for (const picture of this.#pictures) picture.refresh();
+      this.#cursor.refresh();
       this.#explainer.refresh();
       this.#poller.wake();
     });
@@ -38,8 +41,12 @@ export class ClusterFeeds {
   }
 
   setVisible(isVisible: boolean): void {
-    for (const picture of this.#pictures) picture.setVisible(isVisible);
+    this.#cursor.setVisible(isVisible);
     this.#poller.setVisible(isVisible);
+  }
+
+  takePicture(news: PictureNews): void {
+    this.#moments.take(news);
   }
 
   /** Takes an explanation that the extension sent together with the subject. */
@@ -54,15 +61,19 @@ export class ClusterFeeds {
 
   readonly takeLab = (state: LabState | null): void => {
     const before = this.#store.state.lab;
+    const isOtherHistory = historyOf(before) !== historyOf(state);
+    if (isOtherHistory) this.#moments.flush();
     this.#store.dispatch({ do: 'lab', state });
     if (state?.phase !== 'running') {
-      if (before === undefined || before?.phase !== state?.phase) this.#forgetHistory();
-    } else if (before?.phase === 'running' && before.past?.timeline !== state.past?.timeline) {
+      if (isOtherHistory) this.#forgetHistory();
+      return;
+    }
+    if (isOtherHistory && before?.phase === 'running') {
       this.#forgetHistory();
       this.#store.dispatch({ do: 'rewound' });
-      for (const picture of this.#pictures) picture.renew();
+      this.#cursor.renew();
     }
-    if (state?.phase === 'running' && before?.idle === false && state.idle) this.#announceSettled(state);
+    if (before?.idle === false && state.idle) this.#announceSettled(state);
   };
 
   #forgetHistory(): void {
@@ -77,4 +88,9 @@ export class ClusterFeeds {
     const counts = view.picture.nodes.length === 0 ? '' : ` ${overviewText(view.picture)}${verdictCounts(view)}`;
     this.#store.dispatch({ do: 'announce', text: `Settled at revision ${revision}.${counts}` });
   }
+}
+
+/** This text changes when the cluster starts, ends or is rewound. */
+function historyOf(lab: LabState | null | undefined): string {
+  return lab === undefined ? 'unknown' : `${lab?.phase} ${lab?.past?.timeline}`;
 }

@@ -48,9 +48,8 @@ export function connectView(store: ViewStore, editor: EditorApi, loadPainter: Co
       case 'state':
         return conductor.feeds.takeLab(message.state);
       case 'picture':
-        return store.dispatch({ do: 'picture', delta: message.delta, cursor: message.cursor });
       case 'application':
-        return store.dispatch({ do: 'application', news: message });
+        return conductor.feeds.takePicture(message);
       case 'packetSeen':
         return conductor.paths.notice(message.walk);
       default:

@@ -1,94 +1,78 @@
-// Asks for the picture of the instant that the subject needs. While one request is pending, a drag changes only the
-// next one.
+// Asks for both pictures of the instant that the subject needs. While they are pending, a drag changes only the next
+// request.
 import type { Cursor } from '../../lab-cluster/host/protocol.ts';
+import type { Fail } from './failure.ts';
 import type { HostLink } from './host-link.ts';
+import { isOpen } from './levels.ts';
 import { needsDiagram } from './tabs.ts';
+import { sameCursor } from './view-data.ts';
 import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
-import { isOpen } from './levels.ts';
 
 const picturesPerSecond = 10;
-
-/** The answer always needs the objects of the Architecture picture. */
-export function clusterFeed(host: HostLink): Feed {
-  return {
-    follow: (cursor) =>
-      host.call('follow', cursor === undefined ? { on: false } : { on: true, cursor, maxPerSecond: picturesPerSecond }),
-    needOf: () => 'all',
-  };
-}
-
-/** Beside the Architecture picture, the answer only needs to know the calls that fail. */
-export function applicationFeed(host: HostLink): Feed {
-  return {
-    follow: (cursor, need) =>
-      host.call(
-        'followApplication',
-        cursor === undefined
-          ? { on: false }
-          : { on: true, cursor, ...(need === 'failures' && { onlyForFailures: true }) },
-      ),
-    needOf: (state) => (needsDiagram(state) ? 'all' : !isOpen(state, 'preview') ? 'failures' : 'nothing'),
-  };
-}
 
 type Need = 'all' | 'failures' | 'nothing';
 
 /** One of the two pictures that the lab sends. */
 interface Feed {
-  /** Without a cursor, it stops the pictures. */
-  follow(cursor: Cursor | undefined, need: Need): Promise<unknown>;
+  follow(cursor: Cursor, need: Need): Promise<unknown>;
+  stop(): Promise<unknown>;
   needOf(state: ViewState): Need;
+  /** The last request. Undefined if the next one is needed in any case. */
+  asked?: { readonly cursor: Cursor; readonly need: Need } | undefined;
+  isOn?: boolean;
+}
+
+/** The card always needs the objects of the Architecture picture. */
+function clusterFeed(host: HostLink): Feed {
+  return {
+    follow: (cursor) => host.call('follow', { on: true, cursor, maxPerSecond: picturesPerSecond }),
+    stop: () => host.call('follow', { on: false }),
+    needOf: () => 'all',
+  };
+}
+
+/** Beside the Architecture picture, the card only needs to know the calls that fail. */
+function applicationFeed(host: HostLink): Feed {
+  return {
+    follow: (cursor, need) =>
+      host.call('followApplication', { on: true, cursor, ...(need === 'failures' && { onlyForFailures: true }) }),
+    stop: () => host.call('followApplication', { on: false }),
+    needOf(state) {
+      if (isOpen(state, 'preview')) return 'nothing';
+      return needsDiagram(state) ? 'all' : 'failures';
+    },
+  };
 }
 
 export class CursorMover {
   readonly #store: ViewStore;
-  readonly #feed: Feed;
-  readonly #fail: (error: unknown) => void;
-  /** The instant of the last request; undefined if the next one is needed in any case. */
-  #asked: Cursor | undefined;
-  #need: Need = 'nothing';
+  readonly #feeds: readonly Feed[];
+  readonly #fail: Fail;
   #isPending = false;
   #isVisible = true;
-  #isOn = false;
 
-  constructor(store: ViewStore, feed: Feed, fail: (error: unknown) => void) {
+  constructor(store: ViewStore, host: HostLink, fail: Fail) {
     this.#store = store;
-    this.#feed = feed;
+    this.#feeds = [clusterFeed(host), applicationFeed(host)];
     this.#fail = fail;
   }
 
   /** Asks if the subject needs another instant than before. */
   refresh(): void {
-    const { goal, lab } = this.#store.state;
-    if (lab?.phase !== 'running') {
-      this.#asked = undefined;
-      return;
-    }
-    const need = this.#feed.needOf(this.#store.state);
-    if (need !== this.#need) this.#asked = undefined;
-    this.#need = need;
-    if (!this.#isVisible || need === 'nothing') {
-      return this.#stop();
-    }
-    if (this.#isPending || (this.#asked !== undefined && sameCursor(this.#asked, goal))) {
-      return;
-    }
-    this.#asked = goal;
-    this.#isOn = true;
+    if (this.#store.state.lab?.phase !== 'running') return this.#forget();
+    const requests = this.#feeds.flatMap((feed) => this.#ask(feed) ?? []);
+    if (requests.length === 0) return;
     this.#isPending = true;
-    this.#feed
-      .follow(goal, need)
-      .catch(this.#fail)
-      .finally(() => {
-        this.#isPending = false;
-        this.refresh();
-      });
+    void Promise.all(requests).then(() => {
+      this.#isPending = false;
+      this.refresh();
+    });
   }
 
   /** Asks again, because the history of the cluster has changed. */
   renew(): void {
-    this.#asked = undefined;
+    this.#forget();
     this.refresh();
   }
 
@@ -98,13 +82,22 @@ export class CursorMover {
     this.renew();
   }
 
-  #stop(): void {
-    this.#asked = undefined;
-    if (this.#isOn) this.#feed.follow(undefined, 'nothing').catch(this.#fail);
-    this.#isOn = false;
+  #ask(feed: Feed): Promise<unknown> | undefined {
+    const { state } = this.#store;
+    const need = this.#isVisible ? feed.needOf(state) : 'nothing';
+    if (need !== feed.asked?.need) feed.asked = undefined;
+    if (need === 'nothing') {
+      if (feed.isOn === true) feed.stop().catch(this.#fail);
+      feed.isOn = false;
+      return undefined;
+    }
+    if (this.#isPending || (feed.asked !== undefined && sameCursor(feed.asked.cursor, state.goal))) return undefined;
+    feed.asked = { cursor: state.goal, need };
+    feed.isOn = true;
+    return feed.follow(state.goal, need).catch(this.#fail);
   }
-}
 
-function sameCursor(a: Cursor, b: Cursor): boolean {
-  return a.at === 'past' && b.at === 'past' ? a.timeUs === b.timeUs : a.at === b.at;
+  #forget(): void {
+    for (const feed of this.#feeds) feed.asked = undefined;
+  }
 }

@@ -177,7 +177,8 @@ function withNews(
   if (before === undefined && delta.namespaces === undefined) return state;
   const isSame = (delta.cards ?? delta.lines ?? delta.problems ?? delta.namespaces) === undefined;
   const diagram = before !== undefined && isSame ? before : patched(before, delta);
-  return { ...state, application: { diagram, traffic, isPast: cursor.at === 'past' } };
+  const timeUs = cursor.at === 'past' ? cursor.timeUs : undefined;
+  return { ...state, application: { diagram, traffic, isPast: timeUs !== undefined, timeUs } };
 }
 
 function withLab(state: ViewState, lab: LabState | null): ViewState {

@@ -47,7 +47,7 @@ export function currentStep(state: Pick<ViewState, 'subject' | 'flow'>): FlowSte
 }
 
 /**
- * The subject of the texts. Until the flow of a step or the picture of the live cluster has arrived, they describe the
+ * The subject of the texts. Until the flow of a step or the picture of another instant has arrived, they describe the
  * instant that is on screen.
  */
 function describedSubject(state: ViewState): Subject {
@@ -55,9 +55,9 @@ function describedSubject(state: ViewState): Subject {
   if (subject.kind === 'step' && currentStep(state) === undefined) {
     return { kind: 'cluster-past', timeUs: subject.timeUs };
   }
-  return subject.kind === 'cluster-now' && cursor.at === 'past'
-    ? { kind: 'cluster-past', timeUs: cursor.timeUs }
-    : subject;
+  if (subject.kind !== 'cluster-now' && subject.kind !== 'cluster-past') return subject;
+  if (cursor.at === 'past') return { kind: 'cluster-past', timeUs: cursor.timeUs };
+  return subject.kind === 'cluster-now' ? subject : { kind: 'cluster-now', problem: 0 };
 }
 
 export function subjectKey(state: ViewState): string {

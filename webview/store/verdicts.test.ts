@@ -97,9 +97,9 @@ test('a problem that follows from another one is not counted', () => {
 });
 
 test('the past names the broken links of its time', () => {
-  expect(headline({ problems: [link] }, { subject: { kind: 'cluster-past', timeUs: 0 } })).toMatch(
-    / It had 1 problem\. Service web has no endpoints: /,
-  );
+  expect(
+    headline({ problems: [link] }, { subject: { kind: 'cluster-past', timeUs: 0 }, cursor: { at: 'past', timeUs: 0 } }),
+  ).toMatch(/ It had 1 problem\. Service web has no endpoints: /);
 });
 
 test('pods and the text view have words for both verdicts, and a drill hides only the broken links', async () => {

@@ -27,6 +27,8 @@ export interface Application {
   readonly diagram: Diagram;
   readonly traffic: Traffic;
   readonly isPast: boolean;
+  /** The instant in the past that it shows. */
+  readonly timeUs?: Micros | undefined;
 }
 
 export interface ViewData extends StoredEditorState {
@@ -152,6 +154,10 @@ export const initialData: ViewData = {
 /** True from the moment at which the picture is asked to go to the past until a live picture has arrived. */
 export function isPast({ goal, cursor }: Pick<ViewData, 'goal' | 'cursor'>): boolean {
   return goal.at === 'past' || cursor.at === 'past';
+}
+
+export function sameCursor(a: Cursor, b: Cursor): boolean {
+  return a.at === 'past' && b.at === 'past' ? a.timeUs === b.timeUs : a.at === b.at;
 }
 
 /** The instant on screen. */

@@ -1,8 +1,10 @@
 // After a repair in the cluster: tells the view, and says if a file still has the mistake.
-import type { Path } from '../../../lab-cluster/api/shared/schema/field-path.ts';
 import type { Remedy, RemedyStep, RemedyTarget } from '../../../lab-cluster/base/text/remedy.ts';
 import type { App } from '../../app.ts';
 import { showInformation } from '../../notifications.ts';
+import type { ManifestPlace } from '../../../lab-cluster/pictures/inside/box-types.ts';
+
+type Path = ManifestPlace['path'];
 
 interface RepairedField {
   readonly object: string;
@@ -13,14 +15,14 @@ export async function announceRepairedMistake(app: App, { steps }: Remedy): Prom
   const fields = steps.flatMap(repairedFields);
   const [action] = fields.length === 0 ? [] : await app.lab.call('episodes', { limit: 1 });
   if (action === undefined) return;
-  app.clusterView.noteRepair({ text: 'The mistake is repaired.', root: action.root });
+  app.clusterView.state.set({ repaired: { text: 'The mistake is repaired.', root: action.root } });
   for (const field of fields) {
-    const stale = await app.clusterView.places.fileThatReverts(field).catch(() => undefined);
+    const stale = await app.appliedFiles.places.fileThatReverts(field).catch(() => undefined);
     if (stale === undefined) continue;
     const text = `This changed only the cluster. ${stale.file} still has the mistake, so Apply would bring it back.`;
     void showInformation(text, `Edit ${stale.file}`).then((choice) => {
-      if (choice === undefined) return;
-      app.clusterView.showField({ type: 'showField', place: { ...field, path: stale.path }, purpose: 'edit' });
+      if (choice === undefined) return undefined;
+      return app.selection.showField({ place: { ...field, path: stale.path }, purpose: 'edit' });
     });
     return;
   }

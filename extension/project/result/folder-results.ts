@@ -6,7 +6,6 @@ import type { ResultFinding } from '../../../lab-cluster/pictures/result-types.t
 import type { FolderResult, ResultAction } from '../../../webview/protocol.ts';
 import { hasPath } from '../../host/places.ts';
 import type { LiveStore } from '../../kube/live-store.ts';
-import { textOf } from '../../lab/errors.ts';
 import type { LabClient } from '../../lab/lab-client.ts';
 import { showError, showWarning } from '../../notifications.ts';
 import type { SourceSupport } from '../../sources/source-support.ts';

@@ -289,6 +289,23 @@ test('the result notices that its workload was deleted, and that it is back', ()
     expect(isDeleted()).toBe(false);
   }));
 
+test('a later change of the cluster puts the result out of date, also after a reload, but Open does not', () =>
+  withUser({ files: shop }, async (user) => {
+    const isOvertaken = () => user.app.clusterView.results.result?.isOvertaken;
+    await user.runs('applySource', 'workspace');
+    await clicksOpen(user, await shownResult(user));
+    expect(isOvertaken()).toBe(false);
+    await user.has(deploymentText('other', 0));
+    await user.waits(1);
+    expect(isOvertaken()).toBe(true);
+    await user.reload();
+    await user.waits(10);
+    expect(isOvertaken()).toBe(true);
+    await user.runs('applySource', 'workspace');
+    await shownResult(user);
+    expect(isOvertaken()).toBe(false);
+  }));
+
 test('a cluster to which the user has added a node is kept, although a kind cluster would suit the folder', () =>
   withUser({ files: { ...shop, 'k8s/db.yaml': database } }, async (user) => {
     await user.runs('addWorker');

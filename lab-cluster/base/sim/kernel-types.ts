@@ -17,7 +17,9 @@ export interface ProcessState {
   /** When its present run began. Undefined while it is down. */
   readonly startedUs: Micros | undefined;
   readonly restarts: number;
-  /** The latest instants at which it ended or started, after it was added to its machine. */
+  /**
+   * The latest instants at which it ended or started. A daemon's first start comes with its machine, and isn't listed.
+   */
   readonly changesUs: readonly Micros[];
   /** Something inside the cluster starts it again. */
   readonly isSupervised: boolean;

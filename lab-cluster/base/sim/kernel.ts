@@ -56,6 +56,8 @@ class KernelState implements Kernel {
   readonly trace: TraceStore;
   readonly machines: Machine[] = [];
   readonly surroundings = new Map<string, unknown>();
+  /** A supervised process gets a new entry with each start, but keeps its history. */
+  readonly #supervisedChanges = new Map<string, Micros[]>();
   readonly #calendars = new Map<Machine, ShiftedCalendar>();
   readonly #seed: number;
   readonly #queue = new EventQueue();
@@ -108,12 +110,13 @@ class KernelState implements Kernel {
       machine,
       life: undefined,
       lives: known?.lives ?? 0,
-      changesUs: [],
+      changesUs: spec.onEnd === undefined ? [] : (this.#supervisedChanges.get(spec.name) ?? []),
       endedBy: undefined,
     };
     this.#processes.set(spec.name, entry);
+    if (spec.onEnd !== undefined) this.#supervisedChanges.set(spec.name, entry.changesUs);
     if (spec.isWanted?.() !== false) this.#begin(entry, cause);
-    entry.changesUs.length = 0;
+    if (spec.onEnd === undefined) entry.changesUs.length = 0;
     this.settle();
   }
 

@@ -23,6 +23,7 @@ import type { ClusterPicture, ComponentRow } from '../../explain/view-model/pict
 import { componentTroubles } from './component-troubles.ts';
 import { processVersion } from './versions.ts';
 import { shownPod } from './shown-rows.ts';
+import type { ProcessState } from '../../base/sim/kernel-types.ts';
 
 /** Manager process → its controllers, and the kinds that each of them watches. */
 export type WatchedControllers = Readonly<
@@ -129,19 +130,16 @@ export class PictureMaker {
   #components(timeUs: Micros | undefined): readonly ComponentRow[] {
     const { kernel, controllers } = this.#sources;
     const watches = openWatches(kernel);
-    // A process in a container is absent while its container waits for a restart. The pod shows why.
-    const shown = kernel
-      .processes()
-      .filter(({ up, isSupervised, name }) => (up || !isSupervised) && name !== 'internet');
-    return shown.map(({ name, machine, up, restarts, isSupervised, changesUs }) => {
-      const past = timeUs === undefined ? { up, restarts } : this.#lifeAt(name, timeUs);
+    return kernel.processes().flatMap((process) => {
+      const { name, machine, restarts, isSupervised } = process;
+      const up = wasUp(process, timeUs);
+      // A process in a container is absent while its container waits for a restart. The pod shows why.
+      if ((isSupervised && !up) || name === 'internet') return [];
       return {
         name,
         host: machine.name,
-        ...past,
-        // Not only faults start and stop a daemon: systemctl and kubeadm do too.
-        ...(timeUs !== undefined &&
-          !isSupervised && { up: changesUs.filter((atUs) => atUs > timeUs).length % 2 === 0 ? up : !up }),
+        up,
+        restarts: timeUs === undefined ? restarts : this.#lifeAt(name, timeUs).restarts,
         watches: watches.get(name) ?? [],
         controllers: controllers[name.split('/', 1)[0] ?? ''] ?? [],
       };
@@ -183,6 +181,12 @@ export class PictureMaker {
     const before = this.#lives.filter((life) => life.process === process && life.atUs <= timeUs);
     return { up: before.at(-1)?.up ?? true, restarts: before.filter((life) => life.up).length };
   }
+}
+
+/** Not only faults start and stop a process: systemctl, kubeadm and the kubelet do too. Undefined means now. */
+function wasUp({ up, changesUs }: ProcessState, timeUs: Micros | undefined): boolean {
+  const laterChanges = timeUs === undefined ? 0 : changesUs.filter((atUs) => atUs > timeUs).length;
+  return laterChanges % 2 === 0 ? up : !up;
 }
 
 /** Process → the resources that it watches, found from the open requests on the network. */

@@ -1,0 +1,33 @@
+// Makes random moves in the playground. After each, whatever the cluster view calls "Now" must agree with kubectl.
+// KUBELAB_MOVES sets the number of moves, and KUBELAB_SEED draws other ones.
+import { expect } from '@playwright/test';
+import { diceOf } from '../../../lab-cluster/pictures/layout/testing.ts';
+import { sampleSeed } from '../../../scripts/lib/sample-seed.mjs';
+import { ready } from '../../test/web-app/file-steps.ts';
+import { test } from '../../test/web-app/page-tests.ts';
+import { expectTrueScreen, moves, type Walk } from '../../test/web-app/walk-moves.ts';
+
+const count = Number(process.env['KUBELAB_MOVES'] ?? 12);
+
+test(`after each of ${count} random moves, the cluster view is up to date`, async ({ openPage }) => {
+  test.setTimeout(120_000 + count * 30_000);
+  const tab = await ready(openPage('#/playground'));
+  const roll = diceOf(sampleSeed());
+  const walk: Walk = { tab, roll, sample: await tab.copyText(), commands: 0 };
+  await tab.apply();
+  // The first Apply is replayed, and any click ends that.
+  await tab.cluster.locator('.clock-chip.replay').waitFor();
+  await tab.cluster.getByRole('button', { name: 'To now' }).click();
+
+  // The moves come in rounds, so that even a short walk has most of them.
+  let round: string[] = [];
+  for (let number = 1; number <= count; number++) {
+    if (round.length === 0) round = Object.keys(moves);
+    const [name = ''] = round.splice(roll(round.length), 1);
+    await test.step(`move ${number} of seed ${sampleSeed()}: ${name}`, async () => {
+      await moves[name]?.(walk);
+      await expectTrueScreen(walk);
+    });
+  }
+  expect(tab.errors).toEqual([]);
+});
