@@ -24,7 +24,6 @@ export const viewMethods = [
   'step',
   'speed',
   'skip',
-  'rewind',
   'fork',
   'restore',
   'addBookmark',
@@ -129,6 +128,8 @@ export interface ExtensionCommands {
   resultAction(click: { readonly action: ResultAction }): void;
   filmWish(click: { readonly wish: FilmWish }): void;
   answerLesson(answer: { readonly choice: number }): void;
+  undo(): void;
+  redo(): void;
   showBookmarks(): void;
   savePicture(drawn: { readonly pictures: readonly SavedPicture[] }): void;
   copy(wish: { readonly text: string }): void;

@@ -69,6 +69,8 @@ function commandsOf(app: App): Commands {
     resultAction: ({ action }) => app.results.follow(action),
     filmWish: ({ wish }) => films.take(wish),
     answerLesson: ({ choice }) => app.course.load().act({ type: 'answer', choice }),
+    undo: () => run('undo'),
+    redo: () => run('redo'),
     showBookmarks: () => run('showBookmarks'),
     savePicture: ({ pictures }) => run('savePicture', pictures),
     copy: ({ text }) => vscode.env.clipboard.writeText(text),

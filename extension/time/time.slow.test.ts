@@ -1,9 +1,9 @@
 // Tests the commands for the past of a cluster: look, rewind, fork and restore, bookmarks, the history of objects, and
 // session files.
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { configMapText, deploymentText } from '../test/manifests.ts';
-import { scenariosIn } from '../test/stand-in/scenario.ts';
+import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
@@ -177,3 +177,22 @@ scenario(
     await user.runs('saveSession');
   },
 );
+
+test('Undo names the change, offers Redo, and works after a reload', () =>
+  withUser({}, async (user) => {
+    await user.runs('undo');
+    expect(user.transcript).toContain('There is no change to undo.');
+    await paintsTwice(user);
+    await user.runs('undo');
+    expect(user.transcript).toContain('Undone: apply ConfigMap paint. Your files have not changed. [Redo]');
+    expect(await colour(user)).toBe('red');
+    await user.clicks('Redo');
+    expect(await colour(user)).toBe('blue');
+    await user.reload();
+    await user.runs('undo');
+    expect(await colour(user)).toBe('red');
+    await user.runs('redo');
+    await user.runs('redo');
+    expect(user.transcript).toContain('There is nothing to redo.');
+    expect(await colour(user)).toBe('blue');
+  }));

@@ -328,3 +328,11 @@ test('after a repair it describes the application and offers the report, and run
   await view.lab({ newest: root + 1 });
   expect(await offered()).not.toContain('Show the report');
 });
+
+test('the menu asks the editor for Undo, and then names what Redo would bring back', async () => {
+  const view = await open();
+  await choose('Undo last change');
+  await view.lab({ redo: 'delete web' });
+  await choose('Redo: delete web');
+  expect(view.sent()).toEqual([{ type: 'undo' }, { type: 'redo' }]);
+});

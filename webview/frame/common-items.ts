@@ -53,6 +53,7 @@ function timeItems(view: ViewState, act: Conductor): readonly MenuItem[] {
     ...faults.map(({ id, repair }) => ({ label: repair, act: () => act.repairFault(id) })),
     ...(faults.length > 1 ? [{ label: 'Repair all faults', act: () => act.repairFault('all') }] : []),
     { label: 'Undo last change', act: act.undo },
-    ...back,
+    // Redo leads to the timeline that Undo has left.
+    ...(view.lab?.redo === undefined ? back : [{ label: `Redo: ${view.lab.redo}`, act: act.redo }]),
   ];
 }

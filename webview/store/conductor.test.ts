@@ -242,20 +242,10 @@ describe('the cluster', () => {
 });
 
 describe('the history', () => {
-  test('undo goes back to just before the last request', async () => {
-    const view = await open({ rewind: () => labState({ revision: 414 }) });
-    await after(view, view.conductor.undo);
-    expect([view.asked(), view.state.lab?.revision, view.state.announcement]).toEqual([
-      [`rewind {"timeUs":${origin - 1}}`],
-      414,
-      'Undone: apply Deployment web',
-    ]);
-  });
-
-  test('undo says what to do if there is no request, and a fork does nothing in the live cluster', async () => {
+  test('a fork does nothing in the live cluster', async () => {
     const view = await withoutRequest();
-    await after(view, view.conductor.undo, view.conductor.forkHere);
-    expect([view.asked(), view.state.problem]).toEqual([[], expect.stringContaining('Rewind Time')]);
+    await after(view, view.conductor.forkHere);
+    expect(view.asked()).toEqual([]);
   });
 
   test('a fork and a bookmark say where the cluster continues, and what keeps the other timeline', async () => {

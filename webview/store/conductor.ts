@@ -11,7 +11,7 @@ import { createFlowLoader } from './data-flow.ts';
 import { type Fail, failIn } from './failure.ts';
 import { FieldLines } from './field-lines.ts';
 import { FilmLink } from './film-link.ts';
-import { bookmark, continueFromHere, goToBookmark, type History, undo } from './history.ts';
+import { bookmark, continueFromHere, goToBookmark, type History } from './history.ts';
 import type { HostLink } from './host-link.ts';
 import { isOpen, type LevelKind, levelOf } from './levels.ts';
 import type { EditorOperation, Operation, Repair } from './operation.ts';
@@ -149,7 +149,8 @@ export class Conductor implements UserActions {
     }
   };
 
-  readonly undo = (): void => void undo(this.#history).catch(this.#fail);
+  readonly undo = (): void => this.#host.extension.undo();
+  readonly redo = (): void => this.#host.extension.redo();
   readonly forkHere = (): void => void continueFromHere(this.#history, 'fork').catch(this.#fail);
   readonly restoreHere = (): void => void continueFromHere(this.#history, 'restore').catch(this.#fail);
   readonly bookmark = (): void => void bookmark(this.#history).catch(this.#fail);

@@ -1,4 +1,4 @@
-// What the user does with the history of the cluster: undo, fork, restore, and bookmarks.
+// What the user does with the history of the cluster: fork, restore, and bookmarks.
 import type { BookmarkRow, LabState } from '../../lab-cluster/host/protocol.ts';
 import { clockText } from '../protocol.ts';
 import type { HostLink } from './host-link.ts';
@@ -10,17 +10,6 @@ export interface History {
   readonly host: HostLink;
   /** Takes the state of the lab that a request has returned. */
   readonly takeLab: (state: LabState) => void;
-}
-
-const NOTHING_TO_UNDO =
-  'You haven’t changed anything since the cluster started. To go back before a reload, run “Kubelab: Rewind Time”.';
-
-/** Goes back to the instant before the last request or action of a user. */
-export async function undo({ store, host, takeLab }: History): Promise<void> {
-  const [newest] = await host.call('episodes', { limit: 1 });
-  if (newest === undefined) throw new Error(NOTHING_TO_UNDO);
-  takeLab(await host.call('rewind', { timeUs: Math.max(0, newest.startUs - 1) }));
-  store.dispatch({ do: 'announce', text: `Undone: ${newest.title}` });
 }
 
 /** Continues from the instant on screen. */
