@@ -3,7 +3,9 @@
 import { vscode } from './vscode.ts';
 import { host } from '#host';
 import { shippedPath } from './host/places.ts';
-import { Secrecy } from './activity/secrecy.ts';
+import { Activities } from './activity/activities.ts';
+import { isMockExam } from './activity/activity.ts';
+import { watchCluster } from './activity/recovery.ts';
 import type { App } from './app.ts';
 import type { Command } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
@@ -20,7 +22,6 @@ import { Manifests } from './editor/manifests.ts';
 import { createRefactorProviders } from './editor/refactor/providers.ts';
 import { Refusals } from './editor/refusals.ts';
 import { WorkspaceFiles } from './editor/workspace-files.ts';
-import { sittingKindOf } from './exams/running-exam.ts';
 import { ClusterVerdicts } from './kube/cluster-verdicts.ts';
 import { KindNotes } from './kube/kind-notes.ts';
 import { CurrentNamespace } from './kube/current-namespace.ts';
@@ -28,7 +29,7 @@ import { LiveStore } from './kube/live-store.ts';
 import { definitionsPlural } from './kube/resources.ts';
 import { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
 import { ClusterKeeper } from './lab/cluster-keeper.ts';
-import { createClusterStarter } from './lab/cluster-starter.ts';
+import { ClusterStarter } from './lab/cluster-starter.ts';
 import { Emitter } from './lab/emitter.ts';
 import { LabClient } from './lab/lab-client.ts';
 import { LabKubeApi } from './lab/lab-kube-api.ts';
@@ -77,13 +78,13 @@ const HOST_BUNDLE = 'dist/host/node.cjs';
 
 export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCourse, arrangement?: Arrangement): App {
   const { cluster, editor, files, log } = createCoreServices(extension, () => app, arrangement);
-  const { lab, secrecy, keeper, starter, mapper, store, addresses } = cluster;
+  const { lab, activities, secrecy, keeper, mapper, store, addresses } = cluster;
   const { kubernetes, reader, manifests, refusals, documents, liveFiles, diffs, columns, clusterView } = editor;
-  const ensureCluster = (): Promise<boolean> => starter.ensure();
+  const ensureCluster = (): Promise<boolean> => activities.ensureCluster();
   const terminals = new Terminals({
     extension,
     lab,
-    keeper,
+    activities,
     columns,
     ensureCluster,
     confirm: (question) => app.confirm(question),
@@ -115,7 +116,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     course: new CourseLoader(loadCourse, () => app),
     manual:
       arrangement?.manual ??
-      new ManualPanel(extension, keeper, (route): Promise<unknown> => app.course.load().home.openLink(route)),
+      new ManualPanel(extension, activities, (route): Promise<unknown> => app.course.load().home.openLink(route)),
     layout: createLayoutLoader(() => app, arrangement),
     rehearsals: createRehearsalLoader(() => app),
     links: () => links(),
@@ -143,7 +144,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   clusterView.panel.serve(createPageApi(app));
   extension.subscriptions.push(
     vscode.Disposable.from(sources, results, app.rejections, ...connectStore(lab, store, mapper)),
-    vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
+    vscode.Disposable.from(lab, activities, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
     vscode.Disposable.from(
       columns,
       documents,
@@ -156,6 +157,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
       app.projects,
       app.manual,
     ),
+    watchCluster(app),
     explorer,
     selection,
     ...createViews(app, files),
@@ -196,7 +198,19 @@ function createCoreServices(extension: vscode.ExtensionContext, app: () => App, 
   const addresses = new ServiceAddresses(lab, () => host.hasPorts && vscode.workspace.isTrusted);
   const untilBack = (): Promise<void> => clusterIsBack;
   const documents = new ObjectDocuments({ api, store, reader, lab, columns, addresses, kubernetes, untilBack });
-  const secrecy = new Secrecy();
+  const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));
+  const starter = new ClusterStarter({ lab, keeper, kubernetes, log: (line) => log.append(line) });
+  const activities = new Activities({
+    lab,
+    keeper,
+    starter,
+    memory: extension.workspaceState,
+    confirm: (question) => app().confirm(question),
+    layout: () => app().layout(),
+    expectCluster: () => app().clusterView.empty.expectCluster(),
+    resumeInCourse: (activity, options) => app().course.load().resume(activity, options),
+  });
+  const { secrecy } = activities;
   const appliedFiles = new AppliedFileIndex(lab, reader, manifests);
   const clusterView = new ClusterView({ extension, lab, secrecy, columns, addresses, manifests, appliedFiles });
   const seenVersions = new SeenVersions(extension.workspaceState);
@@ -211,11 +225,8 @@ function createCoreServices(extension: vscode.ExtensionContext, app: () => App, 
     untilBack,
     log: log.append.bind(log),
   });
-  const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));
-  const continueLesson = (noted: unknown): Promise<void> => app().course.load().continue(noted);
-  const starter = createClusterStarter({ lab, keeper, kubernetes, log: (line) => log.append(line), continueLesson });
-  const clusterIsBack: Promise<void> = untilClusterIsBack(starter.continued, lab, store);
-  const cluster = { lab, secrecy, keeper, starter, api, mapper, store, addresses, clusterIsBack };
+  const clusterIsBack: Promise<void> = untilClusterIsBack(activities.continued, lab, store);
+  const cluster = { lab, activities, secrecy, keeper, starter, api, mapper, store, addresses, clusterIsBack };
   const editor = { kubernetes, reader, manifests, refusals, documents, liveFiles, diffs, columns, clusterView };
   return { cluster, editor: { ...editor, appliedFiles }, files, log };
 }
@@ -290,7 +301,7 @@ async function runCommand<Services extends App>(
   command: Command<Services>,
   args: readonly unknown[],
 ): Promise<void> {
-  if (command.isForExams !== true && sittingKindOf(app.keeper.running?.lesson) === 'exam') {
+  if (command.isForExams !== true && isMockExam(app.activities.current)) {
     const offer = showInformation(`“${command.title}” is not available during a mock exam.`, 'Show the Exam');
     return void offer.then((choice) => choice && vscode.commands.executeCommand('kubelab.startExam'));
   }

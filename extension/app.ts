@@ -3,6 +3,7 @@
 import type * as vscode from 'vscode';
 import type { KubeApi } from '../lab-cluster/clients/kubectl/kube-api.ts';
 import type { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
+import type { Activities } from './activity/activities.ts';
 import type { Secrecy } from './activity/secrecy.ts';
 import type { ListedCommand } from './commands/palette/picker-place.ts';
 import type { DebugSupport } from './debug/debug-support.ts';
@@ -41,8 +42,6 @@ import type { FieldWish } from '../webview/extension-api.ts';
 
 /** The files, settings and objects that the manifest worker needs for warnings. The preview is drawn from them, too. */
 interface WarningInputs {
-  /** True during a drill. */
-  readonly isHidden: boolean;
   keepCurrent(listener: () => void): Subscription;
   whenChecked(document: vscode.TextDocument): Promise<boolean>;
   sendAgain(): void;
@@ -55,6 +54,8 @@ export interface App {
   readonly lab: LabClient;
   /** What a drill, an exam or an open question hides. */
   readonly secrecy: Secrecy;
+  /** What the window is doing, and the only way to change that. */
+  readonly activities: Activities;
   readonly keeper: ClusterKeeper;
   readonly starter: ClusterStarter;
   readonly api: KubeApi;

@@ -1,5 +1,6 @@
 // The editor tab that shows an application's pages. It passes the tab's requests to the cluster, and acts on its
 // buttons.
+import { shelfOf } from '../activity/activity.ts';
 import { host } from '#host';
 import { parseRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
@@ -90,13 +91,13 @@ class AppPanel {
 
   #postSurroundings(): void {
     if (!this.#panel.hasLoaded) return;
-    const { lab, secrecy, keeper } = this.#app;
+    const { lab, secrecy, activities } = this.#app;
     const activity = lab.state?.paused === true ? 'paused' : 'running';
     const surroundings: Surroundings = {
       cluster: lab.isRunning ? activity : 'stopped',
       hidesCauses: secrecy.hidesCauses,
       hasRealBrowser: host.hasPorts && vscode.workspace.isTrusted && lab.isRunning && lab.state?.isIsolated !== true,
-      ...(keeper.running?.isProject === true && { isProject: true }),
+      ...(shelfOf(activities.current) === 'project-cluster' && { isProject: true }),
     };
     if (JSON.stringify(surroundings) === this.#postedSurroundings) return;
     this.#postedSurroundings = JSON.stringify(surroundings);

@@ -1,5 +1,6 @@
 // Answers the requests of VS Code's debugger (the Debug Adapter Protocol) with the cluster of this window, which is its
 // only thread.
+import { isStopped } from '../activity/activity.ts';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { vscode } from '../vscode.ts';
 import type { LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
@@ -136,11 +137,11 @@ export class DebugAdapter implements vscode.DebugAdapter {
   }
 
   #begin(): void {
-    const { lab, keeper } = this.#services;
+    const { lab, activities } = this.#services;
     this.#subscriptions.push(
       lab.onState((state) => {
         // After a reset or a crash, the session goes on with the next cluster.
-        if (state === null && keeper.running === undefined) this.#event('terminated');
+        if (state === null && isStopped(activities.current)) this.#event('terminated');
         else void this.#follow(state, 'pause');
       }),
       lab.onNewCluster(() => {

@@ -2,7 +2,6 @@
 // cluster or a setting changes. It does nothing until a manifest or a preview is open.
 import { vscode } from '../vscode.ts';
 import type { ImageDefinition } from '../../lab-cluster/index.ts';
-import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { App } from '../app.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
@@ -133,19 +132,13 @@ export class ApplicationWarnings implements vscode.Disposable {
     );
   }
 
-  /** A drill that ran before a reload hides its causes before its cluster is back. */
-  get isHidden(): boolean {
-    const { secrecy, keeper, lab } = this.#app;
-    const drill = lab.isRunning ? undefined : valueAt(keeper.running?.lesson, ['drill']);
-    return secrecy.hidesCauses || (drill !== undefined && valueAt(drill, ['end']) === undefined);
-  }
-
   #refresh(edited?: vscode.TextDocument): void {
     const { manifests } = this.#app;
     const open = this.#open();
     if (edited !== undefined && !open.includes(edited)) manifests.setWarnings(edited, []);
     this.#outdated = [...open.filter((each) => each === edited), ...open.filter((each) => each !== edited)];
-    if (this.isHidden) for (const document of this.#outdated.splice(0)) manifests.setWarnings(document, []);
+    if (this.#app.secrecy.hidesCauses)
+      for (const document of this.#outdated.splice(0)) manifests.setWarnings(document, []);
     else if (this.#isWanted) void this.#work();
   }
 
@@ -180,7 +173,8 @@ export class ApplicationWarnings implements vscode.Disposable {
     if (manifests.of(document) === undefined) return false;
     const warnings = await reader.call('warnings', { file: document.uri.toString() });
     if (warnings === null) this.sendAgain();
-    else if (document.version === version) manifests.setWarnings(document, this.isHidden ? [] : warnings);
+    else if (document.version === version)
+      manifests.setWarnings(document, this.#app.secrecy.hidesCauses ? [] : warnings);
     return warnings !== null && document.version === version;
   }
 

@@ -14,6 +14,10 @@ import {
   type TaskEntry,
 } from '../../lab-cluster/index.ts';
 import type { ExamPage, FromExamPage } from '../../webview/exam/protocol.ts';
+import { NO_CLUSTER, needsCourse, type SittingKind, sittingOf } from '../activity/activity.ts';
+import type { Destination, FindDestination, Move, Steps } from '../activity/destination.ts';
+import { toOwn } from '../activity/own-cluster.ts';
+import { sceneOf, sceneToLeave } from '../activity/scenes.ts';
 import { textOf } from '../lab/errors.ts';
 import type { Catalog } from '../lessons/catalog.ts';
 import { readFolder } from '../lessons/folder-files.ts';
@@ -25,7 +29,6 @@ import type { CourseServices } from '../lessons/services.ts';
 import { examPageType } from '../window/registry.ts';
 import { endQuestion, introOf, pageOf } from './exam-pages.ts';
 import { examId, examRows, examTaskId } from './exam-rows.ts';
-import { runningOf, type SittingKind, sittingKindOf } from './running-exam.ts';
 import { attemptIdOf } from './sitting-attempt.ts';
 import { SittingNotes } from './sitting-notes.ts';
 import { type SittingChange, SittingStore } from './sitting-store.ts';
@@ -35,7 +38,6 @@ export interface ExamParts {
   readonly services: CourseServices;
   readonly progress: ProgressStore;
   readonly catalog: Catalog;
-  readonly mayReplaceCluster: (subject: string) => Promise<boolean>;
   readonly openLesson: (id: string) => Promise<void>;
   readonly openRoute: (hash: string) => Promise<unknown>;
   readonly onChange: () => void;
@@ -46,9 +48,8 @@ type Place =
   | { readonly at: 'intro'; readonly exam: ExamName; readonly seed: number }
   | { readonly at: 'starting' }
   | { readonly at: 'sitting'; readonly kind: SittingKind }
-  | { readonly at: 'stopped'; readonly problem: string; readonly retry: () => Promise<void> };
+  | { readonly at: 'stopped'; readonly problem: string; readonly retry: () => Promise<Destination | undefined> };
 
-export const EXAM_RUNS = 'A mock exam is running. End it first.';
 const OTHER_WINDOW = 'It is running in another VS Code window. End it there, or close that window.';
 
 export class MockExams implements vscode.Disposable {
@@ -61,16 +62,17 @@ export class MockExams implements vscode.Disposable {
   readonly #terminal: vscode.Uri;
   readonly #subscriptions: vscode.Disposable;
   #place: Place;
-  #running: SittingKind | undefined;
   #wanted: number | undefined;
   #isBusy = false;
   #isArranging = false;
   /** Whether the last attempt to open the terminal has worked. */
   #hadTerminal = false;
   #notice = '';
+  /** The value of the context key `kubelab.exam`. */
+  #announced: SittingKind | undefined;
 
   constructor(parts: ExamParts) {
-    const { extension, lab, terminals } = parts.services;
+    const { extension, lab, terminals, activities } = parts.services;
     const storage = workspaceStorage(extension);
     this.#parts = parts;
     this.entries = parts.catalog.tasks;
@@ -96,80 +98,89 @@ export class MockExams implements vscode.Disposable {
       this.panel.onMessage(
         (message) => void this.#receive(message).catch((error: unknown) => this.#tell(textOf(error))),
       ),
-      this.panel.onClose(() => this.#running === 'practice' && void this.leavePractice()),
+      this.panel.onClose(() => activities.move === undefined && void this.#leaveIfClosed()),
+      activities.onLeave((move) => this.#closeFor(move)),
+      activities.onChange(() => this.#followActivity()),
+      activities.onMove(() => this.#followActivity()),
       terminals.onChange(() => {
         this.#hadTerminal ||= terminals.isReady(this.#terminal);
         this.#post();
       }),
-      terminals.onLine(() => this.#running === 'practice' && this.#notes.noteWork(this.#stores.practice)),
+      terminals.onLine(() => this.running === 'practice' && this.#notes.noteWork(this.#stores.practice)),
       vscode.window.onDidCloseTerminal(() => this.#reopenTerminal()),
     );
   }
 
-  /** What runs in the lab, or starts there. */
   get running(): SittingKind | undefined {
-    return this.#running;
+    return sittingOf(this.#parts.services.activities.current);
+  }
+
+  /** The first page of an exam, or its score, is in front. */
+  get showsOwnPage(): boolean {
+    return this.panel.isVisible && this.running === undefined;
   }
 
   get rows(): readonly LessonRow[] {
-    const sitting = this.#running && this.#stores[this.#running].sitting;
+    const sitting = this.running && this.#stores[this.running].sitting;
     const id =
       sitting && (sitting.exam === undefined ? examTaskId(sitting.tasks[0]?.name ?? '') : examId(sitting.exam));
     return examRows(this.entries, this.#parts.progress.records, this.#place.at === 'starting' ? undefined : id);
   }
 
   /** Shows the exam that has not ended yet, or else the page that starts one. */
-  async open(exam: ExamName, seed = newSeed()): Promise<void> {
-    if (this.#place.at === 'starting') return this.panel.reveal();
-    if (this.#running === 'exam') return this.#arrange();
-    await this.#stores.exam.readAgain();
-    if (this.#stores.exam.sitting !== undefined && !this.#hasReview && this.#place.at !== 'stopped')
-      return this.continue('exam');
-    await this.leavePractice();
-    this.#go({ at: 'intro', exam, seed });
-    this.panel.reveal();
+  open(exam: ExamName, seed = newSeed()): Promise<void> {
+    const { services } = this.#parts;
+    return this.#move(async () => {
+      if (this.running === 'exam' && this.#place.at === 'sitting') {
+        await services.layout().releaseHome();
+        return void (await this.#arrange());
+      }
+      await this.#stores.exam.readAgain();
+      const isUnfinished = this.#stores.exam.sitting !== undefined && !this.#hasReview;
+      if (this.running === 'exam' || (isUnfinished && this.#place.at !== 'stopped')) return this.toSaved('exam');
+      return this.#toPage({ at: 'intro', exam, seed });
+    });
   }
 
-  async practise(name: string, seed = newSeed()): Promise<void> {
-    if (!this.entries.some((entry) => entry.name === name)) throw new Error(`The course has no exam task ${name}.`);
-    const tasks = await this.#filesOf([{ name }]);
-    if (await this.#mayStart('The task')) await this.#start('practice', { from: { seed, tasks } });
+  practise(name: string, seed = newSeed()): Promise<void> {
+    return this.#move(() => this.#toTask(name, seed));
   }
 
   /** Continues a task that the learner has left unsolved. Otherwise it starts with new values. */
-  async openTask(name: string): Promise<void> {
-    if (this.#running !== 'practice') await this.#stores.practice.readAgain();
-    const { sitting } = this.#stores.practice;
-    const isLeft = sitting?.tasks[0]?.name === name && this.#parts.progress.learner.stopped?.step === `task/${name}`;
-    if (!isLeft) return this.practise(name);
-    if (this.#running === 'practice') return this.#isOpen ? this.#arrange() : this.panel.reveal();
-    if (await this.#mayStart('The task')) await this.continue('practice');
+  openTask(name: string): Promise<void> {
+    const { services, progress } = this.#parts;
+    return this.#move(async () => {
+      if (this.running !== 'practice') await this.#stores.practice.readAgain();
+      const { sitting } = this.#stores.practice;
+      const isLeft = sitting?.tasks[0]?.name === name && progress.learner.stopped?.step === `task/${name}`;
+      if (!isLeft) return this.#toTask(name, newSeed());
+      if (this.running !== 'practice' || this.#place.at !== 'sitting') return this.toSaved('practice');
+      await services.layout().releaseHome();
+      return void (await (this.#isOpen ? this.#arrange() : this.panel.reveal()));
+    });
   }
 
-  /** Continues what ran before a reload or a crash. */
-  async continue(kind: SittingKind): Promise<void> {
+  /** The way to a sitting that has waited, or that ran before a reload or a crash. Undefined if it can't go on. */
+  async toSaved(kind: SittingKind): Promise<Destination | undefined> {
     const store = this.#stores[kind];
     const desks = await store
       .readAgain()
       .then(() => store.desks())
       .catch(textOf);
     if (typeof desks === 'string') {
-      this.#go({ at: 'stopped', problem: desks, retry: () => this.continue(kind) });
-      return this.panel.reveal();
+      this.#go({ at: 'stopped', problem: desks, retry: () => this.toSaved(kind) });
+      return void this.panel.reveal();
     }
-    // A second click has come while the files were read.
-    if (this.#place.at === 'starting') return;
     if (store.sitting !== undefined && !isFinished(store.sitting))
-      return this.#start(kind, { from: store.sitting, desks });
+      return this.#toSitting(kind, { from: store.sitting, desks });
     void this.#notes.noteExam(this.#stores.exam);
-    this.#forgetRunning();
-    this.#go(this.#restingPlace());
+    return void this.#go(this.#restingPlace());
   }
 
   async end(): Promise<void> {
     const { sitting } = this.#stores.exam;
     const { services } = this.#parts;
-    if (this.#running !== 'exam' || sitting === undefined) throw new Error('No mock exam is running.');
+    if (this.running !== 'exam' || sitting === undefined) throw new Error('No mock exam is running.');
     if (!this.#isOpen || !(await services.confirm(endQuestion(sitting, Date.now()))) || !this.#isOpen) return;
     // The cluster stops with the last result, and the answer may not come any more.
     await services.lab.call('actInExam', { action: 'end' }).catch(() => undefined);
@@ -182,12 +193,6 @@ export class MockExams implements vscode.Disposable {
     const { sitting } = this.#stores.practice;
     if (step?.startsWith('task/') === true) this.#notes.noteShownSolution(step);
     if (sitting !== undefined && attemptIdOf(sitting) === attempt) this.#notes.noteSolution(sitting);
-  }
-
-  /** Stops the task that the learner practises, and gives the window its layout back. */
-  async leavePractice(): Promise<void> {
-    if (this.#running !== 'practice') return;
-    await this.#stop(this.#restingPlace());
   }
 
   dispose(): void {
@@ -208,13 +213,6 @@ export class MockExams implements vscode.Disposable {
     return this.#hasReview ? { at: 'sitting', kind: 'exam' } : { at: 'intro', exam: 'CKA', seed: newSeed() };
   }
 
-  /** A reload then starts no sitting. The user's own cluster, or a lesson, stays noted. */
-  #forgetRunning(): void {
-    const { keeper } = this.#parts.services;
-    this.#running = undefined;
-    if (sittingKindOf(keeper.running?.lesson) !== undefined) keeper.running = undefined;
-  }
-
   get #hasReview(): boolean {
     const { sitting } = this.#stores.exam;
     return sitting !== undefined && isFinished(sitting);
@@ -223,9 +221,9 @@ export class MockExams implements vscode.Disposable {
   /** Whether the candidate can work now. */
   get #isOpen(): boolean {
     return (
-      this.#running !== undefined &&
+      this.running !== undefined &&
       this.#place.at === 'sitting' &&
-      this.#stores[this.#running].sitting?.end === undefined
+      this.#stores[this.running].sitting?.end === undefined
     );
   }
 
@@ -241,14 +239,8 @@ export class MockExams implements vscode.Disposable {
         return this.#post();
       case 'intro':
         return this.open(message.exam);
-      case 'start': {
-        const { exam, seed } = message;
-        const tasks = await this.#filesOf(drawExam(exam, this.entries, seed));
-        return (
-          (await this.#mayStart('The exam')) &&
-          this.#start('exam', { from: { exam, seed, tasks, waitsForTerminal: true } })
-        );
-      }
+      case 'start':
+        return this.#move(() => this.#toExam(message.exam, message.seed));
       case 'show':
         await this.#show(message.task);
         return message.toTerminal && this.#focusTerminal();
@@ -258,11 +250,11 @@ export class MockExams implements vscode.Disposable {
         await vscode.env.clipboard.writeText(message.text);
         return message.toTerminal && this.#focusTerminal();
       case 'openTerminal':
-        return this.#isOpen && !this.#isArranging && this.#arrange({ mayAsk: true });
+        return this.#openTerminal();
       case 'check':
-        return this.#isBusy || this.#whileBusy(() => this.#check());
+        return this.#check();
       case 'opened':
-        return this.#stores.practice.sitting && this.#notes.noteSolution(this.#stores.practice.sitting);
+        return this.#noteOpenedSolution();
       case 'go':
         return this.#parts.openRoute(message.route);
       case 'end':
@@ -270,22 +262,32 @@ export class MockExams implements vscode.Disposable {
       case 'practise':
         return this.practise(message.name, message.seed);
       case 'continue':
-        return this.#place.at === 'stopped' && this.#place.retry();
+        return this.#move(() => (this.#place.at === 'stopped' ? this.#place.retry() : undefined));
       case 'review':
-        await this.leavePractice();
-        this.#go({ at: 'sitting', kind: 'exam' });
-        return this.panel.reveal();
+        return this.#move(() => this.#toPage({ at: 'sitting', kind: 'exam' }));
       case 'lesson':
         return this.#parts.openLesson(message.id);
       case 'leave':
         this.panel.dispose();
-        return this.#parts.services.starter.continueOwn();
+        return this.#move((from) => (from.kind === 'own' ? toOwn(this.#parts.services.keeper, from) : undefined));
     }
   }
 
+  async #openTerminal(): Promise<void> {
+    if (this.#isOpen && !this.#isArranging) await this.#arrange({ mayAsk: true });
+  }
+
+  #noteOpenedSolution(): void {
+    const { sitting } = this.#stores.practice;
+    if (sitting !== undefined) this.#notes.noteSolution(sitting);
+  }
+
   async #check(): Promise<void> {
-    await this.#parts.services.lab.call('actInExam', { action: 'check' });
-    await this.#notes.noteCheck(this.#stores.practice);
+    if (this.#isBusy) return;
+    await this.#whileBusy(async () => {
+      await this.#parts.services.lab.call('actInExam', { action: 'check' });
+      await this.#notes.noteCheck(this.#stores.practice);
+    });
   }
 
   #filesOf(
@@ -298,40 +300,95 @@ export class MockExams implements vscode.Disposable {
     );
   }
 
-  async #mayStart(subject: string): Promise<boolean> {
-    if (this.#running === 'exam') throw new Error(EXAM_RUNS);
-    return this.#place.at !== 'starting' && (this.#running === 'practice' || this.#parts.mayReplaceCluster(subject));
+  async #move(find: FindDestination): Promise<void> {
+    await this.#parts.services.activities.go(find);
   }
 
-  async #start(kind: SittingKind, start: Start): Promise<void> {
-    const { extension, lab, keeper, terminals } = this.#parts.services;
-    this.#running = kind;
-    this.#go({ at: 'starting' });
-    this.panel.reveal();
-    try {
-      if (!(await this.#stores[kind].hold())) throw new Error(OTHER_WINDOW);
-      terminals.close();
-      const samples = await readFolder(shippedPath(extension, 'walkthroughs/samples'));
-      await lab.startExam({ ...start, samples });
-      keeper.running = runningOf(kind);
+  /** To a page that has no cluster. It takes the place of a lesson or a practised task, which waits. */
+  async #toPage(place: Place): Promise<Destination | undefined> {
+    const { services } = this.#parts;
+    const arrange = (): Promise<void> => {
+      this.#go(place);
+      return services.layout().showExamPage(this.panel);
+    };
+    const from = services.activities.current;
+    if (!needsCourse(from) && from.kind !== 'check') return void (await arrange());
+    const prepare = (): Steps => {
+      this.#go(place);
+      // Without a page, the web app would open its playground.
+      this.panel.reveal();
+      return { arrange };
+    };
+    return { to: NO_CLUSTER, mode: 'resume', keepsPage: true, prepare };
+  }
+
+  async #toExam(exam: ExamName, seed: number): Promise<Destination | undefined> {
+    // The button was clicked twice.
+    if (this.running === 'exam' && this.#stores.exam.sitting?.seed === seed) return undefined;
+    const tasks = await this.#filesOf(drawExam(exam, this.entries, seed));
+    return this.#toSitting('exam', { from: { exam, seed, tasks, waitsForTerminal: true } });
+  }
+
+  async #toTask(name: string, seed: number): Promise<Destination> {
+    if (!this.entries.some((entry) => entry.name === name)) throw new Error(`The course has no exam task ${name}.`);
+    return this.#toSitting('practice', { from: { seed, tasks: await this.#filesOf([{ name }]) } });
+  }
+
+  #toSitting(kind: SittingKind, start: Start): Destination {
+    const { services } = this.#parts;
+    const mode = 'format' in start.from ? 'resume' : 'start';
+    const retry = async (): Promise<Destination | undefined> =>
+      mode === 'resume' ? this.toSaved(kind) : this.#toSitting(kind, start);
+    const fail = (error: unknown): undefined => void this.#go({ at: 'stopped', problem: textOf(error), retry });
+    const startCluster = async (samples: Readonly<Record<string, string>>): Promise<boolean> => {
+      services.terminals.close();
+      await services.lab.startExam({ ...start, samples });
       this.#notes.noteStart(this.#stores[kind]);
       this.#isArranging = true;
       this.#go({ at: 'sitting', kind });
-    } catch (error) {
-      this.#forgetRunning();
-      const retry = (): Promise<void> => ('format' in start.from ? this.continue(kind) : this.#start(kind, start));
-      return this.#go({ at: 'stopped', problem: textOf(error), retry });
-    }
-    if (this.#isOpen) await this.#arrange();
-    else await this.#finishIfGraded();
+      return true;
+    };
+    const prepare = async (): Promise<Steps> => {
+      this.#go({ at: 'starting' });
+      await services.layout().releaseHome();
+      this.panel.reveal();
+      if (!(await this.#stores[kind].hold())) throw new Error(OTHER_WINDOW);
+      const samples = await readFolder(shippedPath(services.extension, 'walkthroughs/samples'));
+      return {
+        start: () => startCluster(samples).catch((error: unknown) => fail(error) ?? false),
+        arrange: async (started) => (await started) && (this.#isOpen ? this.#arrange() : this.#finishIfGraded()),
+      };
+    };
+    return { to: { kind: 'exam', sitting: kind }, mode, prepare: () => prepare().catch(fail) };
   }
 
-  async #stop(next: Place): Promise<void> {
-    const { services } = this.#parts;
-    this.#running = undefined;
-    this.#go(next);
-    services.terminals.close(this.#terminal);
-    await Promise.all([services.starter.stop(), services.layout().leave('exam')]);
+  /** After Stop Cluster, and during a link or a rehearsal, the page stays and offers to continue. */
+  #closeFor(move: Move): void {
+    const kind = sittingOf(move.from);
+    if (kind === undefined || move.to.kind === 'exam') return;
+    const isPaused = move.mode === 'stop' || move.mode === 'reset' || sceneOf(move.to) === 'exam';
+    this.#go(isPaused ? { at: 'stopped', problem: '', retry: () => this.toSaved(kind) } : this.#restingPlace());
+    if (isPaused) return;
+    this.#hadTerminal = false;
+    this.#parts.services.terminals.close(this.#terminal);
+    if (sceneToLeave(move) === 'exam' && !move.keepsPage) this.panel.dispose();
+  }
+
+  /** A task that the learner has closed waits. A mock exam goes on, because its clock does. */
+  #leaveIfClosed(): Promise<unknown> {
+    return this.#parts.services.activities.follow(() =>
+      this.running === 'practice' && !this.panel.isOpen ? { to: NO_CLUSTER, mode: 'resume' } : undefined,
+    );
+  }
+
+  /** Another window may use the sittings that this one neither runs nor starts. */
+  #followActivity(): void {
+    const used = [this.running, sittingOf(this.#parts.services.activities.move?.to)];
+    for (const kind of ['exam', 'practice'] as const) if (!used.includes(kind)) this.#stores[kind].release();
+    if (this.running === this.#announced) return;
+    this.#announced = this.running;
+    void vscode.commands.executeCommand('setContext', 'kubelab.exam', this.running);
+    this.#parts.onChange();
   }
 
   /**
@@ -343,8 +400,11 @@ export class MockExams implements vscode.Disposable {
     if (isSwitching) return this.#post();
     await this.#whileBusy(async () => {
       try {
-        for (let shown: number | undefined; shown !== this.#wanted;)
-          await this.#parts.services.lab.call('actInExam', { action: 'show', task: (shown = this.#wanted ?? task) });
+        let shown: number | undefined;
+        while (shown !== this.#wanted) {
+          shown = this.#wanted ?? task;
+          await this.#parts.services.lab.call('actInExam', { action: 'show', task: shown });
+        }
       } finally {
         this.#wanted = undefined;
       }
@@ -359,29 +419,30 @@ export class MockExams implements vscode.Disposable {
   }
 
   #take(change: SittingChange): void {
-    if (this.#running === undefined) return;
-    this.#stores[this.#running]
+    if (this.running === undefined) return;
+    this.#stores[this.running]
       .save(change)
       .catch((error: unknown) => this.#tell(`Your work is not saved, and a reload would lose it: ${textOf(error)}`));
     this.#post();
-    void this.#finishIfGraded();
+    this.#finishIfGraded();
   }
 
-  async #finishIfGraded(): Promise<void> {
-    const { sitting } = this.#stores.exam;
-    if (this.#running !== 'exam' || this.#place.at !== 'sitting' || sitting?.exam === undefined || !isFinished(sitting))
-      return;
-    void this.#notes.noteExam(this.#stores.exam);
-    await this.#stop({ at: 'sitting', kind: 'exam' });
-    this.panel.reveal();
+  #finishIfGraded(): void {
+    const isGraded = (): boolean => this.running === 'exam' && this.#place.at === 'sitting' && this.#hasReview;
+    if (!isGraded()) return;
+    void this.#parts.services.activities.follow(() => {
+      if (!isGraded()) return undefined;
+      void this.#notes.noteExam(this.#stores.exam);
+      const arrange = async (): Promise<void> => this.panel.reveal();
+      return { to: NO_CLUSTER, mode: 'resume', keepsPage: true, prepare: () => ({ arrange }) };
+    });
   }
 
-  /** The user has stopped the cluster of a practised task, or the worker has crashed. */
+  /** The worker has crashed. */
   #loseCluster(): void {
-    const kind = this.#running;
+    const kind = this.running;
     if (kind === undefined || this.#place.at === 'starting') return;
-    this.#running = undefined;
-    this.#go({ at: 'stopped', problem: '', retry: () => this.continue(kind) });
+    this.#go({ at: 'stopped', problem: '', retry: () => this.toSaved(kind) });
   }
 
   /** VS Code's question about trust comes only after the page has explained it. */
@@ -419,8 +480,6 @@ export class MockExams implements vscode.Disposable {
   #go(place: Place): void {
     this.#place = place;
     this.#notice = '';
-    for (const [kind, store] of Object.entries(this.#stores)) if (kind !== this.#running) store.release();
-    void vscode.commands.executeCommand('setContext', 'kubelab.exam', this.#running);
     this.#post();
     this.#parts.onChange();
   }

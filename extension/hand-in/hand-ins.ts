@@ -197,7 +197,7 @@ export class HandIns implements vscode.Disposable {
     const entry = this.#entryOf(subject);
     if (entry === undefined) throw new Error(NO_RECORD);
     // After a reload, the lesson's cluster may not run yet.
-    if (services.keeper.running?.lesson !== undefined) await services.starter.ensure();
+    await services.activities.settled;
     const running = this.#runningAs(subject);
     const loaded = running ?? (await catalog.load(entry.folder));
     if (!('lesson' in loaded)) throw new Error(`The ${entry.kind} cannot be read: ${loaded.problems[0]}`);

@@ -1,6 +1,7 @@
 // Tests homework in the editor, from the page Hand in to the class page and a learner's cluster.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { linkOf } from '../activity/activity.ts';
 import { smallTasks } from '../../lab-cluster/testing/exam/small-tasks.ts';
 import { marksIn } from '../../lab-cluster/testing/hand-in/samples.ts';
 import type { HomeState } from '../../webview/home/protocol.ts';
@@ -37,7 +38,7 @@ test('a task counts that was done before a reset, and the teacher opens a copy o
     expect(user.read('marks.csv')).toContain('"Learner 1","work","Paint",1,3,0,,1,0,\r\n');
     await sends(user, { type: 'teach', action: 'openCluster', row: 0 });
     await user.waits(1);
-    expect([user.app.keeper.running?.link?.isCopy, user.app.lab.state?.isIsolated]).toEqual([true, true]);
+    expect([linkOf(user.app.activities.current)?.isCopy, user.app.lab.state?.isIsolated]).toEqual([true, true]);
     await user.does('looks at the copy', async () => {
       const { body } = await user.app.lab.call('api', {
         method: 'GET',
@@ -160,5 +161,5 @@ test('the review of a drill opens a copy with the files of that attempt', () =>
     await opens(user, `#/review/${user.app.course.load().progress.attempts.all.at(-1)?.id}`);
     await sends(user, { type: 'review', action: 'cluster' });
     await user.waits(1);
-    expect(readFileSync(`${user.app.keeper.running?.link?.folder}/notes.txt`, 'utf8')).toBe('mine\n');
+    expect(readFileSync(`${user.app.activities.linkFolder}/notes.txt`, 'utf8')).toBe('mine\n');
   }));

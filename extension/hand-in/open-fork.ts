@@ -1,7 +1,6 @@
 // Opens a copy of a learner's cluster. It runs like that of a link: isolated, with a folder of its own, and with a way
 // back.
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
-import { ownerOf } from '../lab/cluster-owner.ts';
 import type { CourseServices } from '../lessons/services.ts';
 
 /** `files`: those of the learner in a lesson or drill. Resolves to false if the user cancels. */
@@ -10,8 +9,6 @@ export function openFork(
   fork: LabMethods['openWork']['params'],
   files: Readonly<Record<string, string>> = {},
 ): Promise<boolean> {
-  if (ownerOf(services.keeper.running) === 'exam')
-    return Promise.reject(new Error('A mock exam is running. End it first.'));
   // The editor opens the first manifest, so those that the learner has changed come first.
   const { source } = fork;
   const changed = Object.entries(files).filter(

@@ -1,11 +1,14 @@
 // Home, the front page of the course: sends its webview the course and what is known of the learner, and opens the
 // addresses that it names.
+import { needsCourse } from '../activity/activity.ts';
 import { vscode } from '../vscode.ts';
 import { findStep, nameOf } from '../../lab-cluster/features/paths/course-index.ts';
 import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
 import { chosenPath } from '../../lab-cluster/features/paths/path-state.ts';
 import type { FromHome, HomeState, ToHome } from '../../webview/home/protocol.ts';
 import { isHomePage, isLookUp, type Route, readRoute } from '../../webview/home/routes.ts';
+import { toOwn } from '../activity/own-cluster.ts';
+import type { Destination, Steps } from '../activity/destination.ts';
 import type { MockExams } from '../exams/mock-exams.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
@@ -25,13 +28,10 @@ export interface HomeParts {
   readonly catalog: Catalog;
   readonly progress: ProgressStore;
   readonly exams: MockExams;
-  /** A lesson that starts keeps Home's room until it has its own layout. */
-  readonly isLessonStarting: () => boolean;
+  /** Undefined if there is no such example. Leave returns to the route `cameFrom`. */
+  readonly toExample: (subject: string, task: number, cameFrom?: string) => Promise<Destination | undefined>;
   /** Continues the step if the learner has left it, and else starts it. */
   readonly openStep: (step: Step) => Promise<void>;
-  /** False if there is no such example. */
-  readonly openExample: (subject: string, task: number) => Promise<boolean>;
-  readonly openPlayground: () => Promise<unknown>;
   /** The id of the lesson or drill whose cluster runs. */
   readonly runningStep: () => string | undefined;
 }
@@ -77,6 +77,8 @@ export class Home implements vscode.Disposable {
         (message) => void this.#receive(message).catch((error: unknown) => this.post({ notice: textOf(error) })),
       ),
       this.panel.onVisibility(() => this.#followVisibility()),
+      services.activities.onMove(() => this.#releaseRoom()),
+      parts.exams.panel.onVisibility(() => this.#releaseRoom()),
       catalog.onChange(() => this.#update()),
       progress.onChange(() => this.#update()),
     );
@@ -85,21 +87,30 @@ export class Home implements vscode.Disposable {
   /** Fires when Home changes to one of its own pages. */
   readonly onRoute = this.#routes.event;
 
-  /** Shows a page of Home, a step, an example, the playground or the manual. */
-  async open(hash = '#/'): Promise<unknown> {
-    const { services, openStep, openPlayground } = this.#parts;
+  /** Shows a page of Home, a step, an example, the playground or the manual. An example returns to `cameFrom`. */
+  async open(hash = '#/', cameFrom = this.#shownRoute): Promise<unknown> {
+    const { services, openStep } = this.#parts;
     const route = readRoute(hash);
-    if (route !== undefined && isHomePage(route)) return this.#show(hash, route, null);
+    if (route !== undefined && isHomePage(route)) return services.activities.show(() => this.present(hash));
     if (route?.page === 'manual') return vscode.commands.executeCommand('kubelab.openManual', route.place || undefined);
-    if (route?.page === 'example' && (await this.#parts.openExample(route.subject, route.task ?? 0))) return undefined;
+    if (route?.page === 'playground') return this.#openPlayground();
+    if (route?.page === 'example') return this.#openExample(hash, route, cameFrom);
     const step = route?.page === 'step' ? await this.#find(route.step) : undefined;
-    if (step === undefined && route?.page !== 'playground')
-      return this.#show(
-        '#/',
-        { page: 'home' },
-        `This course has nothing at “${hash.slice(0, 100)}”. Search for it under Ask.`,
-      );
-    return step === undefined ? services.layout().releaseHome().then(openPlayground) : openStep(step);
+    return step === undefined ? services.activities.show(() => this.#presentMissing(hash)) : openStep(step);
+  }
+
+  /** Shows one of Home's own pages at once. Only work that has its turn in the window's queue may call this. */
+  async present(hash = '#/', notice: string | null = null): Promise<void> {
+    const route = this.#reveal(hash, notice);
+    this.#makeRoomFor(route);
+    await this.#parts.services.layout().maximiseHome();
+  }
+
+  /** The steps of a move that ends on this page of Home. */
+  returnTo(hash: string): Steps {
+    // Without Home in front, the web app would open its playground.
+    if (this.panel.isOpen) this.#reveal(hash, null);
+    return { arrange: () => this.present(hash) };
   }
 
   /** Call this with an address that came from outside. Teachers set homework with a link to a step or to the exams. */
@@ -109,12 +120,12 @@ export class Home implements vscode.Disposable {
   }
 
   /** A link may come from a stranger, so it asks before it replaces a cluster with unfinished work. */
-  async openLink(hash: string): Promise<unknown> {
+  async openLink(hash: string, cameFrom = this.#shownRoute): Promise<unknown> {
     const { services, catalog, progress } = this.#parts;
     const route = readRoute(hash);
     const step = route?.page === 'step' ? await this.#find(route.step) : undefined;
     const left = findStep(catalog.index, progress.learner.stopped?.step);
-    if (step === undefined || left === undefined || left.id === step.id) return this.open(hash);
+    if (step === undefined || left === undefined || left.id === step.id) return this.open(hash, cameFrom);
     const detail = `You have not finished “${left.title}”. Your finished tasks are kept, but your work on the current one may be lost.`;
     return (await services.confirm({ message: `Open “${step.title}”?`, detail, action: 'Open It' })) && this.open(hash);
   }
@@ -126,6 +137,10 @@ export class Home implements vscode.Disposable {
 
   dispose(): void {
     this.#subscriptions.dispose();
+  }
+
+  get #shownRoute(): string | undefined {
+    return (this.panel.isVisible && this.#posted.route) || undefined;
   }
 
   get #facts(): Pick<HomeState, 'course' | 'memory'> & ToHome {
@@ -146,7 +161,14 @@ export class Home implements vscode.Disposable {
 
   #followVisibility(): void {
     if (this.panel.isVisible) this.#update();
-    else if (!this.#parts.isLessonStarting()) void this.#parts.services.layout().releaseHome();
+    else this.#releaseRoom();
+  }
+
+  /** An activity that starts keeps Home's room until it has its own layout. The first page of an exam takes it over. */
+  #releaseRoom(): void {
+    const { services, exams } = this.#parts;
+    if (!this.panel.isVisible && !exams.showsOwnPage && services.activities.move === undefined)
+      void services.layout().releaseHome();
   }
 
   #update(): void {
@@ -154,13 +176,45 @@ export class Home implements vscode.Disposable {
     if (this.panel.isVisible) this.post({ ...others, ...(course !== this.#posted.course && { course }) });
   }
 
-  async #show(hash: string, route: Route, notice: string | null): Promise<void> {
+  #reveal(hash: string, notice: string | null): Route {
+    const route = readRoute(hash) ?? { page: 'home' };
     this.post({ ...this.#facts, route: hash, notice });
     // The web app must know the route before Home is revealed.
     this.#routes.fire(route);
     this.panel.reveal(vscode.ViewColumn.One);
-    this.#makeRoomFor(route);
-    await this.#parts.services.layout().maximiseHome();
+    return route;
+  }
+
+  #presentMissing(hash: string): Promise<void> {
+    return this.present('#/', `This course has nothing at “${hash.slice(0, 100)}”. Search for it under Ask.`);
+  }
+
+  #openExample(
+    hash: string,
+    { subject, task = 0 }: Extract<Route, { page: 'example' }>,
+    cameFrom?: string,
+  ): Promise<unknown> {
+    const { services, toExample } = this.#parts;
+    return services.activities.go(async () => {
+      const destination = await toExample(subject, task, cameFrom);
+      if (destination === undefined) await this.#presentMissing(hash);
+      return destination;
+    });
+  }
+
+  #openPlayground(): Promise<unknown> {
+    const { activities, keeper } = this.#parts.services;
+    const arrange = async (): Promise<void> => {
+      await this.#parts.services.layout().releaseHome();
+      await vscode.commands.executeCommand('kubelab.explorer.focus');
+      await vscode.commands.executeCommand('kubelab.openSample');
+    };
+    return activities.go(async (from) => {
+      // The sample can also open beside a link, a rehearsal or a recording.
+      const isInCourse = needsCourse(from) || from.kind === 'check';
+      if (!isInCourse) return void (await arrange());
+      return { ...(await toOwn(keeper, from)), prepare: () => ({ arrange }) };
+    });
   }
 
   /** A teacher's link also works if the learner's copy of the lessons is in another folder. */
@@ -173,7 +227,7 @@ export class Home implements vscode.Disposable {
   }
 
   async #receive(message: FromHome): Promise<unknown> {
-    const { progress, exams, services } = this.#parts;
+    const { progress, exams } = this.#parts;
     switch (message.type) {
       case 'ready':
         return this.post({ host: 'vscode', ...this.#posted, ...this.#facts });
@@ -181,7 +235,6 @@ export class Home implements vscode.Disposable {
         return this.#follow(message.route, message.path);
       case 'exam':
       case 'continueExam':
-        await services.layout().releaseHome();
         return exams.open('exam' in message ? message.exam : (progress.learner.runningExam ?? 'CKA'));
       case 'search':
         return this.#search(message.query);

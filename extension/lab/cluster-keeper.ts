@@ -1,20 +1,27 @@
-// Chooses the folder in which the worker keeps the cluster, remembers what ran in this window, and tells the user what
-// cannot be kept.
+// Chooses the folder in which the worker keeps the cluster, and tells the user what cannot be kept.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { workspaceStorage } from '../host/places.ts';
 import type { LabMethods, LabOptions } from '../../lab-cluster/host/protocol.ts';
 import { showInformation, showWarning } from '../notifications.ts';
-import { ownerOf } from './cluster-owner.ts';
-import { Emitter } from './emitter.ts';
 import type { LabClient } from './lab-client.ts';
-import type { Running, Shelf } from './running.ts';
 import { askAboutUnreadable } from './unreadable-work.ts';
+
+/** The folder of a saved cluster. Each kind has its own, so that a lesson or a link never replaces the user's. */
+export type Shelf =
+  'cluster' | 'lesson-cluster' | 'project-cluster' | 'example-cluster' | 'rehearsal-cluster' | 'link-cluster';
+
+export interface OpenOptions {
+  /** Discards the saved cluster. */
+  readonly afresh: boolean;
+  /** The window knows of a saved cluster, so the user is told if it is missing. */
+  readonly isExpected?: boolean;
+  /** The cluster continues as if it had never stopped. */
+  readonly withHistory?: boolean;
+}
 
 type KeepResult = LabMethods['keep']['result'];
 
-const runningKey = 'kubelab.running';
-const waitingKey = 'kubelab.waiting';
 const saidKey = 'kubelab.saidNotKept';
 const NOT_KEPT = 'Your cluster was kept. Containers have lost their memory.';
 const windowKey = 'kubelab.window';
@@ -24,8 +31,6 @@ const windowKey = 'kubelab.window';
 export const waitForLock = { attempts: 35, everyMs: 200 };
 
 export class ClusterKeeper implements vscode.Disposable {
-  /** What waits while the cluster of a rehearsal runs. */
-  beforeRehearsal: Running | undefined;
   readonly #lab: LabClient;
   readonly #memory: vscode.Memento;
   readonly #storage: string;
@@ -34,11 +39,6 @@ export class ClusterKeeper implements vscode.Disposable {
   /** Windows that share a storage folder have the numbers 1, 2 … and a cluster each. */
   #window: number;
   #isKept = false;
-  #isBackFromCourse = false;
-  readonly #changes = new Emitter<void>();
-
-  /** Fires when `running` changes. */
-  readonly onChange = this.#changes.event;
 
   constructor(lab: LabClient, context: vscode.ExtensionContext, log: (line: string) => void) {
     this.#lab = lab;
@@ -46,76 +46,12 @@ export class ClusterKeeper implements vscode.Disposable {
     this.#storage = workspaceStorage(context);
     this.#log = log;
     this.#window = this.#memory.get(windowKey, 1);
-    // A link that a reload has interrupted has neither its files nor its cluster.
-    if (this.running?.link?.isOpening === true) this.running = this.running.link.before;
     this.#subscription = lab.onSaving(({ works, text }) => void this.#reportSaving(works, text));
-  }
-
-  /** Undefined if the user has stopped the cluster, or never started one. */
-  get running(): Running | undefined {
-    return this.#memory.get(runningKey);
-  }
-
-  set running(running: Running | undefined) {
-    const before = this.running;
-    if (JSON.stringify(running) === JSON.stringify(before)) return;
-    void this.#memory.update(runningKey, running);
-    this.#isBackFromCourse =
-      (before?.shelf === 'lesson-cluster' || before?.shelf === 'example-cluster') && running === undefined;
-    const [earlier, owner] = [slotOf(before), slotOf(running)];
-    if (
-      before !== undefined &&
-      earlier !== owner &&
-      (earlier === 'practice' || (ownerOf(before) === 'lesson' && this.#isKept))
-    )
-      this.setAside(before);
-    const others = this.waiting.filter((other) => slotOf(other) !== owner);
-    if (others.length < this.waiting.length) void this.#memory.update(waitingKey, others);
-    this.#changes.fire();
-  }
-
-  /**
-   * The saved clusters that the user can switch back to, the newest first. Each waits until another one of its kind
-   * starts.
-   */
-  get waiting(): readonly Running[] {
-    return this.#memory.get(waitingKey, []);
-  }
-
-  setAside(running: Running): void {
-    void this.#memory.update(waitingKey, [
-      running,
-      ...this.waiting.filter((other) => slotOf(other) !== slotOf(running)),
-    ]);
-  }
-
-  /** True from the end of a lesson or exam until the next start. The user's cluster then continues with its history. */
-  get isBackFromCourse(): boolean {
-    return this.#isBackFromCourse;
   }
 
   /** Whether the running cluster is saved in its folder. */
   get isKept(): boolean {
     return this.#isKept;
-  }
-
-  /** Undefined unless the cluster of a link runs, or waits while that of a rehearsal runs. */
-  get linkFolder(): string | undefined {
-    return this.running?.link?.folder;
-  }
-
-  /** Says what happens to the running cluster while the `other` one runs. */
-  switchText(other: string): string {
-    const later = `It continues when you leave ${other}, as it does after a window reload.`;
-    if (this.keepsOwnCluster || (this.#isKept && this.linkFolder !== undefined))
-      return `Your cluster is saved and stopped. ${later}`;
-    if (this.running?.lesson !== undefined) return `The lesson stops. ${later}`;
-    return 'The current cluster is not saved. Its objects will be lost. Your files are kept.';
-  }
-
-  /** Whether the running cluster is the user's own, and comes back after another one has replaced it. */
-  get keepsOwnCluster(): boolean {
-    return this.#isKept && this.running?.shelf === 'cluster';
   }
 
   hasOwnCluster(): Promise<boolean> {
@@ -126,30 +62,20 @@ export class ClusterKeeper implements vscode.Disposable {
    * Call this with a new worker, before its cluster starts. Returns the options of the saved cluster, if the start
    * continues one.
    */
-  async open(
-    shelf: Shelf,
-    { afresh, isProject }: { readonly afresh: boolean } & Pick<Running, 'isProject'>,
-  ): Promise<LabOptions | undefined> {
-    const name = isProject ? 'project-cluster' : shelf;
-    const isNoted = (): boolean => this.running?.shelf === shelf && this.running.isProject === isProject;
+  async open(shelf: Shelf, { afresh, isExpected, withHistory }: OpenOptions): Promise<LabOptions | undefined> {
     const window = this.#window;
-    const hasHistory = this.#isBackFromCourse && shelf === 'cluster';
-    const isExpected = !afresh && isNoted();
-    let result = await this.#lock(name, { afresh });
+    let result = await this.#lock(shelf, { afresh });
     while (result.outcome === 'unreadable') {
       const choice = await askAboutUnreadable('Your saved cluster', result.problem);
       if (choice === undefined) break;
-      result = await this.#lock(name, { afresh, discardsUnreadable: choice === 'discard' });
+      result = await this.#lock(shelf, { afresh, discardsUnreadable: choice === 'discard' });
     }
     this.#isKept = result.outcome === 'kept';
     // A new start of the lesson would also reset the learner's files. So the lesson waits for the next attempt to read
     // it.
-    if (result.outcome === 'unreadable' && result.options === undefined && shelf === 'lesson-cluster') {
-      if (this.running?.shelf === shelf) this.setAside(this.running);
+    const isOfLesson = shelf === 'lesson-cluster' || shelf === 'project-cluster';
+    if (result.outcome === 'unreadable' && result.options === undefined && isOfLesson)
       throw new Error(`The lesson’s saved cluster could not be read: ${result.problem}.`);
-    }
-    const link = shelf === 'link-cluster' || shelf === 'rehearsal-cluster' ? this.running?.link : undefined;
-    if (afresh || !isNoted()) this.running = { shelf, ...(isProject && { isProject }), ...(link && { link }) };
     if (result.outcome === 'off') return undefined;
     if (result.outcome === 'unreadable') {
       void this.#offerSession(
@@ -169,7 +95,7 @@ export class ClusterKeeper implements vscode.Disposable {
     // VS Code gives a window another storage folder while an earlier extension host of the workspace still runs.
     else if (isExpected && result.options === undefined && result.pastProblem === undefined && window === this.#window)
       void this.#warn(`A new cluster starts, because ${this.#whyNoneIsSaved}`);
-    if (result.options !== undefined && !hasHistory) this.#sayOnce();
+    if (result.options !== undefined && !withHistory) this.#sayOnce();
     return result.options;
   }
 
@@ -249,9 +175,4 @@ export class ClusterKeeper implements vscode.Disposable {
     this.#log(text);
     return showWarning(text, ...choices);
   }
-}
-
-/** One cluster can wait in each slot. */
-function slotOf(running: Running | undefined): string {
-  return running?.isProject ? 'project' : ownerOf(running);
 }

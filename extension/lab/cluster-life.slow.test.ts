@@ -97,7 +97,7 @@ scenario('damaged', 'the user learns why a saved cluster does not continue', {},
   await user.reload(() => writeFileSync(file, 'damage\n'));
   await user.reload(() => rmSync(user.installation.path('workspace-storage'), { recursive: true }));
   await user.reload(() => writeFileSync(file, encodeLine('{"kubelab":999}')));
-  expect([await hasPaint(user), user.app.keeper.keepsOwnCluster]).toEqual([false, false]);
+  expect([await hasPaint(user), user.app.keeper.isKept]).toEqual([false, false]);
 });
 
 scenario(
@@ -173,10 +173,10 @@ scenario(
     await reports(full);
     await user.dismissesMessages();
     await reports({ event: 'saving', works: true, text: 'the cluster is saved again' });
-    expect(user.app.keeper.keepsOwnCluster).toBe(true);
+    expect(user.app.keeper.isKept).toBe(true);
     await reports(full);
     await user.clicks('Continue Without Saving');
-    expect([user.app.keeper.keepsOwnCluster, user.thread('The cluster').methods.at(-1)]).toEqual([false, 'unkeep']);
+    expect([user.app.keeper.isKept, user.thread('The cluster').methods.at(-1)]).toEqual([false, 'unkeep']);
     await reports({ event: 'refusedCall', port: 9443 });
     await user.dismissesMessages();
     await reports({ event: 'refusedCall', port: 9443 });

@@ -104,7 +104,7 @@ test('a link and an exam task wait with their work, and the link stays isolated'
     async (user) => {
       await user.has(files['own.yaml'], 1);
       await user.answers('Open Link').runs('openLink', linkWith({ options: { workers: 1 }, files }));
-      const folder = user.app.keeper.linkFolder ?? '';
+      const folder = user.app.activities.linkFolder ?? '';
       await user.types('kubectl create configmap visited');
       await switches(user, 'My cluster', 'own');
       await user.runs('practiseExamTask', 'paint');

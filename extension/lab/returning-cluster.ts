@@ -8,7 +8,8 @@ const LOOK_MS = 50;
 const DEFINITIONS_MS = 2000;
 
 /**
- * `continued` is that of the starter. Afterwards the custom kinds are known too. It starts no cluster, and never fails.
+ * `continued` is that of `Activities`. Afterwards the custom kinds are known too. It starts no cluster, and never
+ * fails.
  */
 export async function untilClusterIsBack(continued: Promise<unknown>, lab: LabClient, store: LiveStore): Promise<void> {
   await continued.catch(() => undefined);

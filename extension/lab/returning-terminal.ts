@@ -1,15 +1,15 @@
 // Opens the terminal of the user's own cluster again after a reload. VS Code would put a real shell in its place.
+import { isOwn, isStopped } from '../activity/activity.ts';
+import type { Activities } from '../activity/activities.ts';
 import type { Terminals } from '../terminal/terminals.ts';
 import { terminalProfile } from '../window/registry.ts';
 import { vscode } from '../vscode.ts';
-import { ownerOf } from './cluster-owner.ts';
-import type { ClusterKeeper } from './cluster-keeper.ts';
 import type { LabClient } from './lab-client.ts';
 
 interface Services {
   readonly extension: vscode.ExtensionContext;
   readonly lab: LabClient;
-  readonly keeper: ClusterKeeper;
+  readonly activities: Activities;
   readonly terminals: Terminals;
 }
 
@@ -20,20 +20,20 @@ const WINDOW_CLOSES: number = 1;
 export function createReturningTerminal({
   extension: { workspaceState },
   lab,
-  keeper,
+  activities,
   terminals,
 }: Services): vscode.Disposable {
   const note = (changed: vscode.Terminal): void => {
-    if (!isInPanel(changed) || isClosedByWindow(changed) || ownerOf(keeper.running) !== 'user') return;
+    if (!isInPanel(changed) || isClosedByWindow(changed) || !isOwn(activities.current)) return;
     void workspaceState.update(KEY, hasTerminal());
   };
-  let isDue = keeper.running !== undefined;
+  let isDue = !isStopped(activities.current);
   return vscode.Disposable.from(
     vscode.window.onDidOpenTerminal(note),
     vscode.window.onDidCloseTerminal(note),
     lab.onNewCluster(() => {
       // After a reload in a lesson, the terminal waits until the user comes back.
-      if (keeper.running?.shelf !== 'cluster') return;
+      if (!isOwn(activities.current)) return;
       if (isTerminalLost(workspaceState)) {
         // In an untrusted folder, a new terminal would make VS Code ask its question.
         if (isDue && !terminals.needsTrust) void terminals.open({ preserveFocus: true });

@@ -19,7 +19,7 @@ test('an exam task whose file cannot be read does not start anew, and continues 
     const open = () => user.does('opens the task', () => user.app.course.load().exams.openTask('paint'));
     await open();
     await user.types('kubectl create configmap mine');
-    await user.does('leaves it', () => user.app.course.load().exams.leavePractice());
+    await user.closesTab('Exam Task');
     const file = user.installation.path('global-storage/exam-practice/task-1.json');
     renameSync(file, `${file}.away`);
     mkdirSync(file);

@@ -177,6 +177,13 @@ export class EditorLayout implements Layout {
     });
   }
 
+  showExamPage(page: GuidingPage): Promise<void> {
+    return this.#inTurn(async () => {
+      page.reveal(vscode.ViewColumn.One);
+      await maximise(this.#state, vscode.ViewColumn.One);
+    });
+  }
+
   maximiseHome(): Promise<void> {
     return this.#inTurn(() => maximise(this.#state, vscode.ViewColumn.One));
   }

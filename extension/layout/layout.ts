@@ -48,6 +48,8 @@ export interface Layout extends vscode.Disposable {
   revealPage(page: GuidingPage): Promise<void>;
   /** Shows the page of a lesson that is about to start. No column changes until `show` knows what the lesson needs. */
   announceLesson(page: GuidingPage): Promise<void>;
+  /** Gives the first or last page of an exam, which has no terminal, the whole editor area. */
+  showExamPage(page: GuidingPage): Promise<void>;
   /** Gives Home, which must be in the first column, the whole editor area. */
   maximiseHome(): Promise<void>;
   releaseHome(): Promise<void>;

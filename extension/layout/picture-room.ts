@@ -19,8 +19,8 @@ interface Services {
 
 const FILES = 2;
 const PICTURE = 3;
-/** VS Code notices a click in a page up to 250 ms late, and a short check is over sooner. */
-const FOCUS_DELAY_MS = 500;
+/** If the focus stays in an editor for this long, the learner is really typing there. */
+const FOCUS_LIMIT_MS = 500;
 
 export class PictureRoom {
   readonly #services: Services;
@@ -33,7 +33,7 @@ export class PictureRoom {
 
   /** It doesn't interrupt a learner who is typing. The film then plays in the cluster view's own column. */
   async enlargeFilm(): Promise<void> {
-    if (isTyping()) await new Promise((resolve) => setTimeout(resolve, FOCUS_DELAY_MS));
+    if (isTyping()) await untilFocusLeaves();
     if (isTyping()) return;
     this.#services.clusterView.show(true);
     await untilTabs(() => pictureGroup() !== undefined);
@@ -95,6 +95,19 @@ export class PictureRoom {
       await inGroup(column, 'keepEditor');
     });
   }
+}
+
+/** VS Code notices a click in a page up to 250 ms late, and a short check is over sooner. */
+function untilFocusLeaves(): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      subscription.dispose();
+      clearTimeout(timer);
+      resolve();
+    };
+    const subscription = vscode.window.tabGroups.onDidChangeTabGroups(() => isTyping() || end());
+    const timer = setTimeout(end, FOCUS_LIMIT_MS);
+  });
 }
 
 function isTyping(): boolean {

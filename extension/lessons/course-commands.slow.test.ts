@@ -39,14 +39,14 @@ test('asks before a recording replaces a waiting cluster that has the user’s o
     await starts(user, 'lessons/brush');
     await user.answers('Apply Here').runs('applyFile', user.uri('own.yaml'));
     await presses(user, { type: 'leave' });
-    const { teacher } = user.app.course.load();
-    await user.runs('recordLesson');
+    await user.answers('Mine', 'First').runs('recordLesson');
     expect(user.transcript.match(/dialog: .*\?/g)?.slice(1)).toEqual([
       'dialog: Replace the cluster of your last lesson?',
     ]);
-    expect([teacher.isRecording, user.app.keeper.waiting.length]).toEqual([false, 1]);
-    await user.answers('Replace Cluster', 'Mine', 'First').runs('recordLesson');
-    expect(teacher.isRecording).toBe(true);
+    expect(user.app.activities.current.kind).toBe('own');
+    expect(user.app.activities.waiting).toHaveLength(1);
+    await user.answers('Mine', 'First', 'Replace Cluster').runs('recordLesson');
+    expect(user.app.activities.current.kind).toBe('recording');
     expect(await user.get(ownPath)).toMatchObject({ reason: 'NotFound' });
   }));
 

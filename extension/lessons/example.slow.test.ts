@@ -57,9 +57,9 @@ test('an example opens although the last lesson is still being restored', () =>
     await user.types('kubectl create configmap mine');
     await user.does('clicks Show me early', async () => {
       await user.app.lab.stop();
-      await Promise.all([user.app.starter.ensure(), courseOf(user).home.open('#/example/lesson/brush/1')]);
+      await Promise.all([user.app.ensureCluster(), courseOf(user).home.open('#/example/lesson/brush/1')]);
     });
-    expect(user.app.keeper.running?.shelf).toBe('example-cluster');
+    expect(user.app.activities.current.kind).toBe('example');
     await leaves(user);
     await hasConfigMap(user, 'mine');
   }));
@@ -69,9 +69,9 @@ test('an example asks before it ends a lesson whose cluster is not saved', () =>
     await user.runs('openLesson', '#/lesson/paint');
     vi.spyOn(user.app.keeper, 'isKept', 'get').mockReturnValue(false);
     await user.runs('openLesson', '#/example/lesson/brush/1');
-    expect(user.app.keeper.running?.shelf).toBe('lesson-cluster');
+    expect(user.app.activities.current.kind).toBe('lesson');
     await user.answers('Open It').runs('openLesson', '#/example/lesson/brush/1');
-    expect(user.app.keeper.running?.shelf).toBe('example-cluster');
+    expect(user.app.activities.current.kind).toBe('example');
   }));
 
 test("the user's own cluster comes back, and a drill is no example", () =>
@@ -79,16 +79,16 @@ test("the user's own cluster comes back, and a drill is no example", () =>
     await user.runs('openKubelabTerminal');
     await user.types('kubectl create configmap mine');
     await user.runs('openLesson', '#/example/drill/repair/1');
-    expect(user.app.keeper.running?.shelf).toBe('cluster');
+    expect(user.app.activities.current.kind).toBe('own');
     await user.runs('openLesson', '#/example/lesson/brush/1');
-    expect(user.app.keeper.running?.shelf).toBe('example-cluster');
+    expect(user.app.activities.current.kind).toBe('example');
     await user.types('kubectl config set-context --current --namespace=kube-system');
     await leaves(user);
     await user.runs('openKubelabTerminal');
     await user.types('kubectl create configmap later');
     await hasConfigMap(user, 'mine');
     await hasConfigMap(user, 'later');
-    expect(user.app.keeper.waiting).toEqual([]);
+    expect(user.app.activities.waiting).toEqual([]);
   }));
 
 test('Ask a Question finds a lesson that the manual lacks, and starts it', () =>

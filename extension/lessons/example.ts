@@ -1,15 +1,13 @@
 // Show me: makes the entry of an example, from an answer or from a task of a lesson. It has its own cluster and files,
 // and no progress.
+import { type Activity, sittingOf } from '../activity/activity.ts';
 import { host } from '#host';
 import { EXAMPLES_FILE } from '../../lab-cluster/features/manual/manual-types.ts';
 import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
 import type { LessonFolder } from '../../lab-cluster/index.ts';
 import type { Example } from '../../webview/lesson/protocol.ts';
 import { shippedPath } from '../host/places.ts';
-import { ownerOf } from '../lab/cluster-owner.ts';
 import type { Catalog, CatalogEntry } from './catalog.ts';
-import type { NotedLesson } from './noted-lesson.ts';
-import type { RunningLesson } from './running-lesson.ts';
 import type { CourseServices } from './services.ts';
 
 type Examples = Readonly<Record<string, { readonly title: string; readonly folder: LessonFolder }>>;
@@ -45,20 +43,8 @@ export async function exampleEntry(
 }
 
 /** The title of the unfinished step that waits while an example runs. One example passes it on to the next. */
-export function interruptedStep({ running, isKept }: CourseServices['keeper']): string | undefined {
-  if (ownerOf(running) === 'practice') return 'your exam task';
-  const noted = running?.lesson as NotedLesson | undefined;
-  if (noted?.example !== undefined) return noted.example.interrupted;
-  return isKept && noted?.isOver === false ? `“${noted.title}”` : undefined;
-}
-
-/**
- * A lesson whose cluster is not saved cannot wait. If it has the user's own objects, the start of the example asks
- * instead.
- */
-export async function mayInterrupt(services: CourseServices, running: RunningLesson | undefined): Promise<boolean> {
-  const isUnfinished = running?.isOver === false && running.entry.example === undefined;
-  if (!isUnfinished || services.keeper.isKept || running.hasOwnObjects) return true;
-  const detail = `The cluster of “${running.entry.title}” is not saved, so the example ends it. Your finished tasks are kept.`;
-  return services.confirm({ message: 'Open the example?', detail, action: 'Open It' });
+export function interruptedStep(from: Activity, { isKept }: CourseServices['keeper']): string | undefined {
+  if (sittingOf(from) === 'practice') return 'your exam task';
+  if (from.kind === 'example') return from.example.interrupted;
+  return from.kind === 'lesson' && isKept && from.lesson.isOver === false ? `“${from.lesson.title}”` : undefined;
 }

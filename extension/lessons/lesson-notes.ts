@@ -1,4 +1,5 @@
 // Notes a running lesson or drill: in the window for a reload, in the learner's progress, and at its end as an attempt.
+import { hasLesson } from '../activity/activity.ts';
 import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
 import type { Attempt, Learner } from '../../lab-cluster/features/paths/course-types.ts';
 import { daysSince, isSolved, latestResults } from '../../lab-cluster/features/paths/results.ts';
@@ -11,8 +12,10 @@ import { savedIndex } from '../../lab-cluster/migrations/moved-tasks.ts';
 
 export function noteForReload(
   { entry, drill, record, hasOwnObjects, isOver, attempt }: RunningLesson,
-  { keeper }: CourseServices,
+  { activities }: CourseServices,
 ): void {
+  const { current } = activities;
+  if (!hasLesson(current) || current.lesson.id !== entry.id) return;
   const lesson: NotedLesson = {
     id: entry.id,
     drill: drill?.save(),
@@ -22,9 +25,7 @@ export function noteForReload(
     isOver,
     attempt,
   };
-  if (entry.example !== undefined)
-    keeper.running = { shelf: 'example-cluster', lesson: { ...lesson, example: entry.example } };
-  else keeper.running = { shelf: 'lesson-cluster', lesson, ...(entry.project !== undefined && { isProject: true }) };
+  activities.note({ ...current, lesson });
 }
 
 export function noteProgress(running: RunningLesson, progress: ProgressStore): void {

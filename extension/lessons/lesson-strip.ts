@@ -2,6 +2,7 @@
 import { counted, entryName, hidesTitle, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
 import type { FileShape, LessonStrip } from '../../webview/protocol.ts';
 import { stringAt, valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
+import type { Puzzle } from '../activity/activity.ts';
 import { fileShape } from './file-shape.ts';
 
 interface WindowFacts {
@@ -14,17 +15,13 @@ interface WindowFacts {
  */
 export function stripOf(page: RunningPage, { isPageVisible, typedText }: WindowFacts): LessonStrip {
   const { entry, lesson, state, drill, taskCount } = page;
-  // A look ahead does not close the question, so the view stays at the current task.
-  const index =
-    isPageVisible && state.current < taskCount && !hidesTitle(page, page.shown) ? page.shown : state.current;
+  const index = taskInView(page, { isPageVisible });
   const task = state.current < taskCount ? lesson.tasks[index] : undefined;
   // The page after the last task still explains that task.
   const { picture, open, box, taught: ownTaught } = task ?? lesson.tasks[taskCount - 1] ?? {};
-  const hasOpenQuestion =
-    task?.question !== undefined && index === state.current && state.tasks[index]?.answer === undefined;
-  // The cluster pauses for a question while the page still shows the task before it, whose steps need the card.
-  const isBeforeQuestion = state.waitsForAnswer && state.tasks[index]?.trace.length === 0;
-  const hidesAnswer = drill === undefined && task !== undefined && (hasOpenQuestion || isBeforeQuestion);
+  const hasOpenQuestion = isQuestionOpen(page, index);
+  const puzzle = puzzleOf(page, { isPageVisible });
+  const hidesAnswer = puzzle === 'question';
   // A part that lights up for this task may be its answer.
   const taught =
     hasOpenQuestion && ownTaught !== undefined ? (lesson.tasks[index - 1]?.taught ?? ownTaught) : ownTaught;
@@ -50,9 +47,31 @@ export function stripOf(page: RunningPage, { isPageVisible, typedText }: WindowF
     ...view,
     place: `${entryName(entry)}, ${progress}`,
     title: drill === undefined ? task.title : entry.title,
-    hidesCauses: drill !== undefined,
+    hidesCauses: puzzle === 'drill',
     ...(isAsking && { question: { ask: question.ask, choices: question.choices.map(({ text }) => text) } }),
   };
+}
+
+/** What the learner must still work out, and the window therefore hides. */
+export function puzzleOf(page: RunningPage, facts: Pick<WindowFacts, 'isPageVisible'>): Puzzle | undefined {
+  const { state, drill, taskCount } = page;
+  if (state.current >= taskCount) return undefined;
+  if (drill !== undefined) return drill.end === undefined ? 'drill' : undefined;
+  const index = taskInView(page, facts);
+  // The cluster pauses for a question while the page still shows the task before it, whose steps need the card.
+  const isBeforeQuestion = state.waitsForAnswer && state.tasks[index]?.trace.length === 0;
+  return isQuestionOpen(page, index) || isBeforeQuestion ? 'question' : undefined;
+}
+
+/** A look ahead does not close the question, so the view stays at the current task. */
+function taskInView(page: RunningPage, { isPageVisible }: Pick<WindowFacts, 'isPageVisible'>): number {
+  const { state, taskCount, shown } = page;
+  return isPageVisible && state.current < taskCount && !hidesTitle(page, shown) ? shown : state.current;
+}
+
+function isQuestionOpen({ lesson, state, taskCount }: RunningPage, index: number): boolean {
+  const hasQuestion = index < taskCount && lesson.tasks[index]?.question !== undefined;
+  return hasQuestion && index === state.current && state.tasks[index]?.answer === undefined;
 }
 
 function shownFile(

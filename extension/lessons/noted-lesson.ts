@@ -1,8 +1,5 @@
 // What a window notes of its lesson, so that it continues after a reload. The worker saves the progress with the
 // cluster.
-import type { Example } from '../../webview/lesson/protocol.ts';
-import { ownerOf } from '../lab/cluster-owner.ts';
-import type { Running } from '../lab/running.ts';
 import type { SavedDrill } from './drill-run.ts';
 
 /** The part of an attempt that only the window knows. */
@@ -26,9 +23,4 @@ export interface NotedLesson {
   readonly hasOwnObjects?: boolean;
   readonly isOver?: boolean;
   readonly attempt?: AttemptNotes;
-  readonly example?: Example;
-}
-
-export function lessonAmong(clusters: readonly (Running | undefined)[]): NotedLesson | undefined {
-  return clusters.find((cluster) => ownerOf(cluster) === 'lesson')?.lesson as NotedLesson | undefined;
 }

@@ -1,4 +1,5 @@
 // The commands for teachers: create a lesson in the workspace, record one from what they do, and check one.
+import type { Steps } from '../activity/destination.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import type { LessonFolder, ReleaseChoice } from '../../lab-cluster/index.ts';
@@ -28,25 +29,14 @@ export class Teacher implements vscode.Disposable {
   readonly #catalog: Catalog;
   /** A check takes seconds, and the lessons stay readable meanwhile. */
   readonly #worker: LessonWorker;
-  readonly #mayReplaceCluster: () => Promise<boolean>;
   #recorder: Recorder | undefined;
   /** Reading files takes time, and the commands must keep their order. */
   #queue = Promise.resolve();
 
-  constructor(
-    services: CourseServices,
-    catalog: Catalog,
-    workerFile: string,
-    mayReplaceCluster: () => Promise<boolean>,
-  ) {
+  constructor(services: CourseServices, catalog: Catalog, workerFile: string) {
     this.#services = services;
     this.#catalog = catalog;
     this.#worker = new LessonWorker(workerFile);
-    this.#mayReplaceCluster = mayReplaceCluster;
-  }
-
-  get isRecording(): boolean {
-    return this.#recorder !== undefined;
   }
 
   /** Asks the user for the titles that the caller does not give. */
@@ -57,14 +47,22 @@ export class Teacher implements vscode.Disposable {
   }
 
   async record(givenTitle?: string, givenTask?: string): Promise<void> {
-    const { starter, terminals, sentManifests } = this.#services;
+    const { activities } = this.#services;
     const root = workspaceRoot();
-    if (!(await this.#mayReplaceCluster())) return;
+    activities.assertMayLeave();
     const title = givenTitle ?? (await askTitle('Record a lesson', 'Lesson title'));
     const task =
       title === undefined ? undefined : (givenTask ?? (await askTitle('Record a lesson', 'Title of the first task')));
     if (title === undefined || task === undefined) return;
-    if (!(await starter.startAfresh('lesson-cluster'))) return;
+    const steps: Steps = {
+      start: () => this.#services.starter.start('lesson-cluster', { afresh: true }),
+      arrange: async (started) => (await started) && this.#beginRecording(root, title, task),
+    };
+    await activities.go(() => ({ to: { kind: 'recording' }, mode: 'start', prepare: () => steps }));
+  }
+
+  async #beginRecording(root: vscode.Uri, title: string, task: string): Promise<void> {
+    const { terminals, sentManifests } = this.#services;
     const { choice } = await this.#services.kubernetes.forNewCluster();
     const recording = new Recording();
     const item = vscode.window.createStatusBarItem('kubelab.recording', vscode.StatusBarAlignment.Left, 14);
@@ -122,6 +120,7 @@ export class Teacher implements vscode.Disposable {
     }
     this.#recorder?.subscriptions.dispose();
     this.#recorder = undefined;
+    this.#services.activities.note({ kind: 'scratch', shelf: 'lesson-cluster' });
     void vscode.commands.executeCommand('setContext', 'kubelab.recording', false);
   }
 

@@ -22,7 +22,6 @@ export function createEditorScreen(app: App): LinkScreen {
       if (!isViewOpen) app.clusterView.show(true);
       await app.terminals.open({ folder, preserveFocus: true });
     },
-    showEarlier: async () => app.keeper.running !== undefined && app.ensureCluster(),
   };
 }
 
@@ -45,7 +44,7 @@ async function offer(app: App, { fragment, files, summary, warnings, isTooLong }
   if (choice === undefined) return;
   await (choice === 'Copy Link' ? vscode.env.clipboard.writeText(address) : app.links().saveAsFile(address));
   if (choice === 'Copy Link') vscode.window.setStatusBarMessage('$(link) Link copied to the clipboard', 8000);
-  if (!host.hasPorts || app.keeper.linkFolder !== undefined) return;
+  if (!host.hasPorts || app.activities.linkFolder !== undefined) return;
   const keys =
     'A link holds the keys of its cluster. Replace them before you serve this one on a computer with other users.';
   void showInformation(keys, 'Replace Keys').then(

@@ -8,7 +8,7 @@ const MAX_COMMANDS = 500;
 const MAX_PATH_REPORTS = 5000;
 
 export function createLinkLoader(app: App): () => LinkSupport {
-  const { lab, terminals, sentManifests, extension, keeper } = app;
+  const { lab, terminals, sentManifests, extension, activities } = app;
   const work: Work = { commands: [], paths: [] };
   const ofRunningLines = new WeakSet<Work['paths'][number]>();
   const note = (line: string, file?: Work['commands'][number]['file']): void => {
@@ -40,6 +40,6 @@ export function createLinkLoader(app: App): () => LinkSupport {
   let links: LinkSupport | undefined;
   const load = (): LinkSupport => (links ??= new (loadLinks())(app, work));
   // After a reload, the status bar must offer the way back.
-  if (keeper.linkFolder !== undefined) load();
+  if (activities.linkFolder !== undefined) load();
   return load;
 }

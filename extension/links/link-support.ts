@@ -1,6 +1,8 @@
 // What the extension offers for links, and what the page does differently.
 import type * as vscode from 'vscode';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
+import type { Activity } from '../activity/activity.ts';
+import type { Destination } from '../activity/destination.ts';
 import type { UsedPaths } from '../terminal/terminals.ts';
 
 export interface LinkSupport {
@@ -31,11 +33,11 @@ export interface LinkScreen {
   offer(link: MadeLink): Promise<void>;
   /** Shows the picture, the files and a terminal of an opened link. */
   show(folder: vscode.Uri, file: vscode.Uri | undefined): Promise<void>;
-  /** Shows what ran before the link. */
-  showEarlier(): Promise<unknown>;
-  /** Shows the user's own files, while the link's cluster waits. */
-  showOwn?(): Promise<void>;
-  /** Another command, such as Stop Cluster, has ended the visit. */
+  /** Shows the user's own cluster again, or whatever they saw before the link if they have none. */
+  showEarlier?(): Promise<unknown>;
+  /** The way to the playground, in the web app. */
+  toPlayground?(from: Activity): Destination;
+  /** Stop Cluster or a preset has ended the visit. */
   showEnded?(): Promise<void>;
 }
 

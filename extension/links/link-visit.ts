@@ -1,10 +1,14 @@
 // Runs the cluster of a link in place of the user's, which stays saved in its own folder, and leads back to that one.
 import { host } from '#host';
 import type { Link } from '../../lab-cluster/features/links/link-format.ts';
+import { type Activity, type LinkActivity, linkOf, NO_CLUSTER, wayBackTo } from '../activity/activity.ts';
+import type { Destination } from '../activity/destination.ts';
+import { switchText } from '../activity/leaving.ts';
 import type { App } from '../app.ts';
 import { textOf } from '../lab/errors.ts';
+import type { LearnerFiles } from '../lessons/learner-files.ts';
 import { vscode } from '../vscode.ts';
-import { chooseFate, clearFolder, type FolderFate } from './link-folder.ts';
+import { chooseFate, clearFolder, type FolderFate, freeFolder } from './link-folder.ts';
 import { contentText } from './link-sentences.ts';
 import type { LinkScreen } from './link-support.ts';
 
@@ -12,10 +16,14 @@ const LEAVE = 'kubelab.leaveLink';
 /** One event can take any time, so counts alone are no limit. */
 const LIMIT_MINUTES = 2;
 
-/** `isCopy`: the cluster is a replay of a learner's work. */
 interface Opening<Outcome> {
+  /** The cluster is a replay of a learner's work. */
   readonly isCopy?: true;
+  readonly files: Link['files'];
+  readonly confirm?: () => Promise<boolean>;
+  /** Builds the link's cluster in an empty one. */
   readonly open: () => Promise<Outcome>;
+  readonly show: (outcome: Outcome, files: LearnerFiles) => Promise<void>;
 }
 
 const WAYS_BACK = {
@@ -33,11 +41,8 @@ export class LinkVisit implements vscode.Disposable {
   readonly #app: App;
   readonly #screen: () => LinkScreen;
   readonly #subscriptions: vscode.Disposable;
-  /** Defined while a link opens. */
-  #cancel: (() => void) | undefined;
   /** The answer of `mayLeave`, until the visit ends. */
   #fate: FolderFate | undefined;
-  #isLeaving = false;
 
   constructor(app: App, screen: () => LinkScreen) {
     this.#app = app;
@@ -53,7 +58,7 @@ export class LinkVisit implements vscode.Disposable {
     let shown: string | undefined;
     // Stop Cluster and lessons also end a visit. The way back must also show while the link's cluster fails.
     const follow = (): void => {
-      const { linkFolder } = app.keeper;
+      const { linkFolder } = app.activities;
       const folder = linkFolder ?? this.#waitingFolder;
       const ended = folder === visited ? undefined : visited;
       visited = folder;
@@ -63,29 +68,24 @@ export class LinkVisit implements vscode.Disposable {
         );
       if (linkFolder === shown) return;
       shown = linkFolder;
-      Object.assign(item, WAYS_BACK[app.keeper.running?.link?.isCopy === true ? 'copy' : 'link']);
+      Object.assign(item, WAYS_BACK[linkOf(app.activities.current)?.isCopy ? 'copy' : 'link']);
       if (linkFolder === undefined || screen().isEmbedded) item.hide();
       else item.show();
     };
     this.#subscriptions = vscode.Disposable.from(
       item,
-      vscode.commands.registerCommand(LEAVE, async () => {
-        if (this.#cancel !== undefined) this.#cancel();
-        else if (await this.mayLeave()) await this.#leave();
-      }),
-      app.lab.onState(follow),
+      vscode.commands.registerCommand(LEAVE, () => this.#leave()),
+      app.activities.onChange(follow),
     );
     follow();
   }
 
   async confirm(link: Link): Promise<boolean> {
-    const { lab, keeper } = this.#app;
-    // A cluster that continues after a reload knows only then whether it is saved.
-    if (keeper.running !== undefined) await this.#app.ensureCluster();
+    const { lab, keeper, activities } = this.#app;
     if (lab.state === null && this.#screen().isPlayground && this.#waitingFolder === undefined) return true;
     const loss =
-      keeper.linkFolder === undefined
-        ? keeper.switchText('the link’s cluster')
+      activities.linkFolder === undefined
+        ? switchText(activities.current, keeper, 'the link’s cluster')
         : 'It replaces the cluster of the link that is open now, with your changes to that cluster.';
     const about = `It has ${contentText(Object.keys(link.files), link.commands)}. They stay in a simulation and a folder of their own.`;
     const replaced = this.#waitingFolder === undefined ? '' : ' This link replaces the cluster of your last link.';
@@ -94,40 +94,39 @@ export class LinkVisit implements vscode.Disposable {
     return this.#app.confirm({ message: 'Open the cluster from this link?', detail, action: 'Open Link' });
   }
 
-  /** Undefined if the user cancels. After that, and after an error, the earlier cluster runs again. */
-  async enter<Outcome>(
-    folder: string,
-    opening: Opening<Outcome>,
-    writeFiles: () => Promise<unknown>,
-  ): Promise<Outcome | undefined> {
-    const { keeper, starter, terminals } = this.#app;
-    const { running } = keeper;
-    // The cluster of a rehearsal is not kept, so the way back leads to what waits behind it.
-    const own = running?.shelf === 'rehearsal-cluster' ? keeper.beforeRehearsal : running;
-    const before = running?.link === undefined ? own : running.link.before;
-    const link = { folder, before, ...(opening.isCopy && { isCopy: opening.isCopy }) };
-    // The cluster stops first, because a running exam task opens its terminal again, which starts a cluster.
-    const stopped = starter.stop({ shelf: 'link-cluster', link: { ...link, isOpening: true } });
-    // A terminal of the user's own folder must not work with a stranger's objects.
-    terminals.close();
-    await stopped;
-    try {
-      const outcome = await this.#run(opening);
-      await (outcome === undefined ? this.#leave() : writeFiles());
-      if (keeper.linkFolder === folder) keeper.running = { shelf: 'link-cluster', link };
-      return outcome;
-    } catch (error) {
-      await this.#leave();
-      throw error;
-    }
+  /** False if the user cancels. After that, and after an error, the earlier cluster runs again. */
+  async enter<Outcome>(opening: Opening<Outcome>): Promise<boolean> {
+    const result = await this.#app.activities.go(async (from) => {
+      const files = await freeFolder(this.#app, opening.files);
+      const before = linkOf(from)?.before ?? wayBackTo(from);
+      const to: LinkActivity = { kind: 'link', folder: files.folder, before, ...(opening.isCopy && { isCopy: true }) };
+      let outcome: Outcome | undefined;
+      const start = async (signal: AbortSignal): Promise<boolean> => {
+        // A terminal of the user's own folder must not work with a stranger's objects.
+        this.#app.terminals.close();
+        outcome = await this.#run(opening, signal);
+        if (outcome !== undefined) await files.write(opening.files);
+        return outcome !== undefined;
+      };
+      return {
+        to,
+        mode: 'start',
+        ...(opening.confirm && { confirm: opening.confirm }),
+        prepare: () => ({
+          start,
+          arrange: async (started) => (await started) && outcome !== undefined && opening.show(outcome, files),
+          fallback: () => this.#wayBack(before),
+        }),
+      };
+    });
+    return result === 'arrived';
   }
 
   async mayLeave(): Promise<boolean> {
-    const { linkFolder } = this.#app.keeper;
+    const { linkFolder } = this.#app.activities;
     if (linkFolder === undefined) return true;
-    const fate = await chooseFate(linkFolder, this.#screen());
-    if (this.#app.keeper.linkFolder === linkFolder) this.#fate = fate;
-    return fate !== undefined;
+    this.#fate = await chooseFate(linkFolder, this.#screen());
+    return this.#fate !== undefined;
   }
 
   dispose(): void {
@@ -136,10 +135,10 @@ export class LinkVisit implements vscode.Disposable {
 
   /** That of a link from which the user has switched away. Its visit goes on. */
   get #waitingFolder(): string | undefined {
-    return this.#app.keeper.waiting.find(({ link }) => link !== undefined)?.link?.folder;
+    return this.#app.activities.waiting.find((other) => other.kind === 'link')?.folder;
   }
 
-  async #run<Outcome>({ isCopy, open }: Opening<Outcome>): Promise<Outcome | undefined> {
+  async #run<Outcome>({ isCopy, open }: Opening<Outcome>, signal: AbortSignal): Promise<Outcome | undefined> {
     const { starter } = this.#app;
     const progress = {
       location: vscode.ProgressLocation.Notification,
@@ -147,8 +146,11 @@ export class LinkVisit implements vscode.Disposable {
       cancellable: true,
     };
     let timer: ReturnType<typeof setTimeout> | undefined;
+    let cancel = (): void => undefined;
     const stopped = new Promise<undefined>((resolve, reject) => {
-      this.#cancel = () => resolve(undefined);
+      cancel = () => resolve(undefined);
+      if (signal.aborted) cancel();
+      signal.addEventListener('abort', cancel);
       timer = setTimeout(
         () => reject(new Error(`it needs more than ${LIMIT_MINUTES} minutes on this computer`)),
         LIMIT_MINUTES * 60_000,
@@ -156,24 +158,40 @@ export class LinkVisit implements vscode.Disposable {
     });
     try {
       return await vscode.window.withProgress(progress, async (_, token) => {
-        token.onCancellationRequested(() => this.#cancel?.());
-        return (await starter.startAfresh('link-cluster')) ? Promise.race([stopped, open()]) : undefined;
+        token.onCancellationRequested(cancel);
+        const hasStarted = await starter.start('link-cluster', { afresh: true });
+        return hasStarted ? Promise.race([stopped, open()]) : undefined;
       });
     } finally {
       clearTimeout(timer);
-      this.#cancel = undefined;
     }
   }
 
-  /** It ends the worker, so it also stops a link that never pauses. */
+  /** As a newer move, it also cancels a link that is still opening. */
   async #leave(): Promise<void> {
-    const { starter, keeper, terminals } = this.#app;
-    const link = keeper.running?.link;
-    if (link === undefined) return;
-    this.#isLeaving = true;
-    terminals.close();
-    await starter.stop(link.before).finally(() => (this.#isLeaving = false));
-    await this.#screen().showEarlier();
+    const { activities } = this.#app;
+    const screen = this.#screen();
+    await activities.go(async (from) => {
+      const link = linkOf(from);
+      if (link === undefined || !(await this.mayLeave())) return undefined;
+      // The user wants to go on with the files, so they are shown where they now are.
+      return this.#fate === 'move' && screen.toPlayground ? screen.toPlayground(from) : this.#wayBack(link.before);
+    });
+    // If a newer click has cancelled the move, the files may change again.
+    this.#fate = undefined;
+  }
+
+  async #wayBack(before: Activity): Promise<Destination> {
+    const { activities, terminals } = this.#app;
+    const way = (await activities.resume(before)) ?? { to: NO_CLUSTER, mode: 'resume' };
+    const showEarlier = async (): Promise<unknown> => this.#screen().showEarlier?.();
+    return {
+      ...way,
+      prepare() {
+        terminals.close();
+        return way.prepare === undefined ? { arrange: showEarlier } : way.prepare();
+      },
+    };
   }
 
   /** After a command that has not called `mayLeave`, the question about changed files comes now. */
@@ -182,7 +200,8 @@ export class LinkVisit implements vscode.Disposable {
     const answer = this.#fate;
     this.#fate = undefined;
     this.#app.terminals.close(host.uriOf(folder));
-    if (!this.#isLeaving) await screen.showEnded?.();
+    const mode = this.#app.activities.move?.mode;
+    if (mode === 'stop' || mode === 'reset') await screen.showEnded?.();
     await clearFolder(folder, answer ?? (await chooseFate(folder, screen)) ?? 'stay');
   }
 }

@@ -165,7 +165,7 @@ test('a link gets its own folder and no ports, also after a reload, and the user
     await user
       .answers('Open Link')
       .does('follows a link', () => user.window.uriHandlers.get(EXTENSION_ID)?.handleUri(uri as never));
-    const edited = path.join(user.app.keeper.linkFolder ?? '', 'paint.yaml');
+    const edited = path.join(user.app.activities.linkFolder ?? '', 'paint.yaml');
     expect(user.editor.document.uri.fsPath).toBe(edited);
     writeFileSync(edited, '# mine');
     await user.answers('Open Link').runs('openLink', strangers);
@@ -178,7 +178,7 @@ test('a link gets its own folder and no ports, also after a reload, and the user
     expect(user.threads.flatMap(({ methods }) => methods)).not.toContain('serve');
     expect(user.window.dialogs.statusBar.join()).toContain('Leave the link’s cluster');
     user.window.changeSetting('kubelab.kubectl.serve', false);
-    const unchanged = user.app.keeper.linkFolder ?? '';
+    const unchanged = user.app.activities.linkFolder ?? '';
     expect(readdirSync(unchanged)).toEqual([]);
     await user.runs('leaveLink');
     await expectColour(user, 'red');
@@ -189,9 +189,9 @@ test('a link gets its own folder and no ports, also after a reload, and the user
 test('the terminal of a link closes when the user’s own cluster starts', () =>
   withUser({ hasCluster: false }, async (user) => {
     await user.answers('Open Link').runs('openLink', strangers);
-    const folder = user.app.keeper.linkFolder ?? '';
+    const folder = user.app.activities.linkFolder ?? '';
     writeFileSync(path.join(folder, '.notes'), 'mine');
-    await user.does('stops the cluster', () => user.app.starter.stop());
+    await user.runs('stop');
     await user.runs('start');
     expect(user.app.terminals.workingFolder?.fsPath).toBe(user.uri('').fsPath);
     expect(user.window.dialogs.statusBar.join()).not.toContain('Leave');
@@ -203,7 +203,7 @@ test('an exam task continues after a link', () =>
     { course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true },
     async (user) => {
       await user.runs('practiseExamTask', 'paint');
-      const before = user.app.keeper.running;
+      const before = user.app.activities.current;
       // The page reports a closed terminal at once.
       const { terminal } = user;
       const dispose = terminal.dispose.bind(terminal);
@@ -212,7 +212,7 @@ test('an exam task continues after a link', () =>
         user.window.terminals.closed.fire(terminal);
       };
       await user.answers('Open Link').runs('openLink', strangers);
-      expect(user.app.keeper.running).toMatchObject({ shelf: 'link-cluster', link: { before } });
+      expect(user.app.activities.current).toMatchObject({ kind: 'link', before });
       // Another terminal of the task would start the user's cluster.
       expect([user.window.terminals.all.length, user.window.terminals.open.length]).toEqual([2, 1]);
       await user.runs('leaveLink');
@@ -254,7 +254,7 @@ test.each(['Cancel', 'two minutes', 'a crash', 'a reload'])(
       else if (end === 'two minutes') await user.waits(120);
       else {
         // A tab that closes runs no more code, unlike this window.
-        const noted = user.app.keeper.running;
+        const noted = user.workspaceState.get('kubelab.running');
         await user.does('cancels', () => user.window.dialogs.cancelProgress());
         await user.waits(6);
         await user.reload(() => user.workspaceState.set('kubelab.running', noted));

@@ -12,7 +12,6 @@ import { withReplay } from '../time/travel.ts';
 import { vscode } from '../vscode.ts';
 import { createEditorScreen } from './editor-screen.ts';
 import { allowedFiles, checkFileNames, filesToShare } from './link-files.ts';
-import { freeFolder } from './link-folder.ts';
 import { describeLink, openedText, printable } from './link-sentences.ts';
 import type { LinkScreen, LinkSupport, MadeLink, Work } from './link-support.ts';
 import { LinkVisit } from './link-visit.ts';
@@ -24,7 +23,6 @@ export class Links implements LinkSupport {
   readonly #app: App;
   readonly #work: Work;
   readonly #visit: LinkVisit;
-  #isOpening = false;
 
   constructor(app: App, work: Work) {
     this.#app = app;
@@ -58,48 +56,27 @@ export class Links implements LinkSupport {
   }
 
   async open(source?: unknown): Promise<boolean> {
-    if (this.#isOpening) throw new Error('Another link is opening. Wait for it, or cancel it.');
-    this.#isOpening = true;
     try {
       const address = await addressIn(source ?? (await askForLink()));
       return address !== undefined && (await this.#open(address));
     } catch (error) {
       void showError(`The link cannot be opened: ${printable(textOf(error)).slice(0, 300).replace(/\.$/, '')}.`);
       return false;
-    } finally {
-      this.#isOpening = false;
     }
   }
 
-  async openCopy(fork: LabMethods['openWork']['params'], given: Link['files']): Promise<boolean> {
-    const { lab, keeper } = this.#app;
-    if (this.#isOpening) throw new Error('Another cluster is opening. Wait for it, or cancel it.');
-    const { link, lesson } = keeper.running ?? {};
-    const losesWork =
-      link === undefined ? lab.state !== null && !keeper.isKept && lesson === undefined : link.isCopy !== true;
-    const question = {
-      message: 'Replace your cluster?',
-      detail: 'Its objects will be lost. Your files are kept.',
-      action: 'Replace Cluster',
-    };
-    if (losesWork && !(await this.#app.confirm(question))) return false;
-    this.#isOpening = true;
-    try {
-      const texts = allowedFiles(given);
-      const files = await freeFolder(this.#app, texts);
-      const outcome = await this.#visit.enter(
-        files.folder,
-        { isCopy: true, open: () => lab.call('openWork', fork) },
-        () => files.write(texts),
-      );
-      if (outcome === undefined) return false;
-      const text = `This cluster is a copy. Changes here do not affect the marks.${outcome.isExact ? '' : ' Its replay differed, and pods may have other names.'}`;
-      this.#app.log('', '# A replayed cluster', ...outcome.commands.map((line) => `$ ${printable(line)}`));
-      await this.#show(files, { files: texts, commands: outcome.commands }, { text, isWarning: false });
-      return true;
-    } finally {
-      this.#isOpening = false;
-    }
+  openCopy(fork: LabMethods['openWork']['params'], given: Link['files']): Promise<boolean> {
+    const texts = allowedFiles(given);
+    return this.#visit.enter({
+      isCopy: true,
+      files: texts,
+      open: () => this.#app.lab.call('openWork', fork),
+      show: ({ isExact, commands }, files) => {
+        const text = `This cluster is a copy. Changes here do not affect the marks.${isExact ? '' : ' Its replay differed, and pods may have other names.'}`;
+        this.#app.log('', '# A replayed cluster', ...commands.map((line) => `$ ${printable(line)}`));
+        return this.#show(files, { files: texts, commands }, { text, isWarning: false });
+      },
+    });
   }
 
   mayLeave(): Promise<boolean> {
@@ -113,15 +90,18 @@ export class Links implements LinkSupport {
   }
 
   async #open(address: string): Promise<boolean> {
-    const app = this.#app;
     const link = readLink(address);
     checkFileNames(link.files);
-    if (!(await this.#visit.confirm(link))) return false;
-    const files = await freeFolder(app, link.files);
-    const outcome = await this.#visit.enter(files.folder, { open: () => app.lab.call('openLink', { address }) }, () =>
-      files.write(link.files),
-    );
-    if (outcome === undefined) return false;
+    return this.#visit.enter({
+      files: link.files,
+      confirm: () => this.#visit.confirm(link),
+      open: () => this.#app.lab.call('openLink', { address }),
+      show: (outcome, files) => this.#showLink(link, outcome, files),
+    });
+  }
+
+  async #showLink(link: Link, outcome: LabMethods['openLink']['result'], files: LearnerFiles): Promise<void> {
+    const app = this.#app;
     this.#work.commands = link.commands.map((line) => ({ line, timeUs: 0 }));
     const paths = Object.keys(link.files).map((path) => ({ path, folders: 'none' as const }));
     this.#work.paths = [{ folder: host.uriOf(files.folder), paths, timeUs: 0 }];
@@ -130,7 +110,6 @@ export class Links implements LinkSupport {
     app.log('', '# A shared link', ...link.commands.map((line) => `$ ${printable(line)}`), ...printed, text);
     await this.#show(files, link, { text, isWarning });
     if (link.box !== undefined) app.clusterView.showBox(link.box);
-    return true;
   }
 
   async #show(

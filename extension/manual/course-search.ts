@@ -1,5 +1,6 @@
 // Runs the search for Home and the pickers, with the steps and actions that this window has. It loads at the first
 // question.
+import { isMockExam } from '../activity/activity.ts';
 import { host } from '#host';
 import { loadSearch } from '../../lab-cluster/features/manual/load-search.ts';
 import {
@@ -11,7 +12,6 @@ import {
 } from '../../lab-cluster/features/manual/manual-types.ts';
 import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
 import type { Found } from '../../webview/home/protocol.ts';
-import { sittingKindOf } from '../exams/running-exam.ts';
 import { shippedPath } from '../host/places.ts';
 import { textOf } from '../lab/errors.ts';
 import type { Catalog } from '../lessons/catalog.ts';
@@ -36,8 +36,7 @@ export class CourseSearch {
 
   /** An empty query gets the list of all answers, while the index is built for the next one. */
   async find(query: string): Promise<Found> {
-    if (sittingKindOf(this.#services.keeper.running?.lesson) === 'exam')
-      return { query, hits: [], problem: ANSWERS_WAIT };
+    if (isMockExam(this.#services.activities.current)) return { query, hits: [], problem: ANSWERS_WAIT };
     try {
       const manual = await (this.#manual ??= this.#readManual());
       const search = this.#searchOf(manual);

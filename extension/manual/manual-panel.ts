@@ -1,10 +1,10 @@
 // The editor tab with the manual. It reads the pages when the tab opens, and each picture with its page.
+import type { Activities } from '../activity/activities.ts';
+import { isMockExam } from '../activity/activity.ts';
 import { host } from '#host';
 import { MANUAL_FILE, type Manual, pictureFile } from '../../lab-cluster/features/manual/manual-types.ts';
 import type { FromManual, SavedManual, ToManual } from '../../webview/manual/protocol.ts';
-import { sittingKindOf } from '../exams/running-exam.ts';
 import { shippedPath } from '../host/places.ts';
-import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
 import { textOf } from '../lab/errors.ts';
 import { PagePanel } from '../lessons/page-panel.ts';
 import { showError } from '../notifications.ts';
@@ -15,17 +15,17 @@ export class ManualPanel implements vscode.Disposable {
   readonly #extension: vscode.ExtensionContext;
   readonly #panel: PagePanel<ToManual, FromManual>;
   readonly #serializer: vscode.Disposable;
-  readonly #keeper: ClusterKeeper;
+  readonly #activities: Activities;
   readonly #clusterChanges: vscode.Disposable;
   readonly #start: (route: string) => Promise<unknown>;
   #manual: Manual | undefined;
   #place = '';
 
   /** `start` opens a step of the course or an example. */
-  constructor(extension: vscode.ExtensionContext, keeper: ClusterKeeper, start: (route: string) => Promise<unknown>) {
+  constructor(extension: vscode.ExtensionContext, activities: Activities, start: (route: string) => Promise<unknown>) {
     this.#start = start;
-    this.#keeper = keeper;
-    this.#clusterChanges = keeper.onChange(() => this.#panel.hasLoaded && this.#postExam());
+    this.#activities = activities;
+    this.#clusterChanges = activities.onChange(() => this.#panel.hasLoaded && this.#postExam());
     const name = 'Kubelab Manual';
     this.#extension = extension;
     this.#panel = new PagePanel(extension.extensionUri, {
@@ -72,7 +72,7 @@ export class ManualPanel implements vscode.Disposable {
   }
 
   #postExam(): void {
-    this.#panel.post({ type: 'exam', isRunning: sittingKindOf(this.#keeper.running?.lesson) === 'exam' });
+    this.#panel.post({ type: 'exam', isRunning: isMockExam(this.#activities.current) });
   }
 
   #read(file: string): Promise<string> {

@@ -1,8 +1,9 @@
 // Opens the terminals that follow logs, and opens them again after a reload, because VS Code restores no terminal of an
 // extension.
+import { isOwn } from '../activity/activity.ts';
+import type { Activities } from '../activity/activities.ts';
 import type { KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
-import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { isClosedByWindow } from '../lab/returning-terminal.ts';
 import type { Terminals } from '../terminal/terminals.ts';
@@ -19,7 +20,7 @@ interface Services {
   readonly extension: vscode.ExtensionContext;
   readonly lab: LabClient;
   readonly api: KubeApi;
-  readonly keeper: ClusterKeeper;
+  readonly activities: Activities;
   readonly terminals: Terminals;
   readonly clusterIsBack: Promise<void>;
 }
@@ -40,7 +41,7 @@ export class LogTerminals implements vscode.Disposable {
   }
 
   open(source: LogSource, { preserveFocus = false } = {}): void {
-    const { lab, api, keeper } = this.#services;
+    const { lab, api, activities } = this.#services;
     const [name, pty] =
       'container' in source
         ? [containerTitle(source.container), new PodTerminal({ lab, api, ...source }, startLog)]
@@ -51,18 +52,18 @@ export class LogTerminals implements vscode.Disposable {
       iconPath: new vscode.ThemeIcon('output'),
     });
     terminal.show(preserveFocus);
-    if (keeper.running?.shelf !== 'cluster') return;
+    if (!isOwn(activities.current)) return;
     this.#lasting.set(terminal, source);
     this.#remember();
   }
 
   async reopen(): Promise<void> {
-    const { extension, keeper, lab, terminals, clusterIsBack } = this.#services;
+    const { extension, activities, lab, terminals, clusterIsBack } = this.#services;
     const sources = extension.workspaceState.get<readonly LogSource[]>(KEY, []);
     if (sources.length === 0) return;
     await clusterIsBack;
     // In an untrusted folder, a new terminal would make VS Code ask its question.
-    const isWanted = lab.isRunning && keeper.running?.shelf === 'cluster' && !terminals.needsTrust;
+    const isWanted = lab.isRunning && isOwn(activities.current) && !terminals.needsTrust;
     if (isWanted) for (const source of sources) this.open(source, { preserveFocus: true });
     else this.#remember();
   }

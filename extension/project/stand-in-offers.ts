@@ -1,16 +1,12 @@
 // Knows when Apply has stand-ins to offer. It asks only the cluster, so an Apply that lacks nothing starts no other
 // worker.
+import { needsCourse } from '../activity/activity.ts';
 import type { Need } from '../../lab-cluster/manifests/project/needs/need-types.ts';
 import type { App } from '../app.ts';
 
 /** In a lesson, a drill or an exam, supplying what is missing is the learner's task. */
-export function isLearning({ lab, keeper, warnings }: App): boolean {
-  return (
-    lab.lesson !== undefined ||
-    lab.hasExam ||
-    warnings.isHidden ||
-    (!lab.isRunning && keeper.running?.lesson !== undefined)
-  );
+export function isLearning({ activities }: App): boolean {
+  return needsCourse(activities.current);
 }
 
 export function needKey({ kind, namespace, name }: Pick<Need, 'kind' | 'namespace' | 'name'>): string {

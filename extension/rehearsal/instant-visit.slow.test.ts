@@ -15,16 +15,16 @@ test('a lesson continues after a link that has replaced the cluster of a rehears
     const { app } = user;
     await user.runs('openLesson', 'lessons/paint');
     await presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1);
-    const before = app.keeper.running;
-    expect(before?.lesson).toBeDefined();
+    const before = app.activities.current;
+    expect(before.kind).toBe('lesson');
     const visit = new InstantVisit(app, () => undefined);
     app.extension.subscriptions.push(visit);
     await user.answers('Switch Cluster').does('shows the instant', () => visit.show(finding, { isSealed: false }));
-    expect(app.keeper.running?.shelf).toBe('rehearsal-cluster');
+    expect(app.activities.current.kind).toBe('rehearsal');
     await user.answers('Open Link').runs('openLink', linkWith({ options }));
-    expect(app.keeper.running?.shelf).toBe('link-cluster');
+    expect(app.activities.current.kind).toBe('link');
     await user.runs('leaveLink');
-    expect(app.keeper.running).toEqual(before);
+    expect(app.activities.current).toEqual(before);
   }));
 
 test('a replay names a rejection, which the picture cannot show', () =>

@@ -1,5 +1,6 @@
 // Shows the cluster of a finding or an effect in place of the user's, which stays saved in its own folder, and leads
 // back to that one.
+import { linkOf, wayBackTo } from '../activity/activity.ts';
 import { vscode } from '../vscode.ts';
 import type { FailingInstant, Finding, PacketWalk, RehearsedEffect } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
@@ -16,7 +17,6 @@ export class InstantVisit implements vscode.Disposable {
   readonly #app: App;
   readonly #item = vscode.window.createStatusBarItem('kubelab.rehearsalCluster', vscode.StatusBarAlignment.Left);
   readonly #subscriptions: vscode.Disposable;
-  #isBusy = false;
 
   constructor(app: App, showReport: () => void) {
     this.#app = app;
@@ -60,13 +60,8 @@ export class InstantVisit implements vscode.Disposable {
     sentence: string,
     show: (lost: PacketWalk | undefined) => void,
   ): Promise<void> {
-    if (this.#isBusy) return;
-    const { lab, keeper, clusterView } = this.#app;
-    const isIsolated = isSealed || keeper.linkFolder !== undefined;
-    this.#isBusy = true;
-    try {
-      const isReady = this.#isVisiting && lab.isRunning && (lab.state?.isIsolated ?? false) === isIsolated;
-      if (!isReady && !(await this.#enter({ isIsolated }))) return;
+    const { lab, activities, starter, clusterView } = this.#app;
+    const replay = async (): Promise<void> => {
       const progress = { location: vscode.ProgressLocation.Window, title: `Running ${scenario} again` };
       const { lost } = await vscode.window.withProgress(progress, () =>
         lab.call('openInstant', { options, inputs, timeUs }),
@@ -74,16 +69,25 @@ export class InstantVisit implements vscode.Disposable {
       this.#item.tooltip = `${sentence}\nThis cluster is not kept. Click to return to your own.`;
       clusterView.showTab('Application');
       show(lost);
-    } finally {
-      this.#isBusy = false;
-    }
+    };
+    await activities.go((from) => {
+      const isIsolated = isSealed || linkOf(from) !== undefined;
+      return {
+        to: { kind: 'rehearsal', before: wayBackTo(from) },
+        mode: 'start',
+        keepsCluster: from.kind === 'rehearsal' && lab.isRunning && (lab.state?.isIsolated ?? false) === isIsolated,
+        prepare: () => ({
+          start: () => starter.start('rehearsal-cluster', { afresh: true, isIsolated }),
+          arrange: async (started) => (await started) && replay(),
+          fallback: () => activities.resume(wayBackTo(from)),
+        }),
+      };
+    });
   }
 
-  async #leave(): Promise<void> {
-    const { keeper, starter } = this.#app;
-    if (!this.#isVisiting || this.#isBusy) return;
-    await starter.stop(keeper.beforeRehearsal);
-    if (keeper.beforeRehearsal !== undefined) await starter.ensure();
+  #leave(): Promise<unknown> {
+    const { activities } = this.#app;
+    return activities.go((from) => (from.kind === 'rehearsal' ? activities.resume(from.before) : undefined));
   }
 
   dispose(): void {
@@ -91,17 +95,6 @@ export class InstantVisit implements vscode.Disposable {
   }
 
   get #isVisiting(): boolean {
-    return this.#app.keeper.running?.shelf === 'rehearsal-cluster';
-  }
-
-  async #enter(how: { readonly isIsolated: boolean }): Promise<boolean> {
-    const { lab, keeper, starter } = this.#app;
-    if (!this.#isVisiting) {
-      const detail = keeper.switchText('the rehearsal’s cluster');
-      const question = { message: 'Switch to the rehearsal’s cluster?', detail, action: 'Switch Cluster' };
-      if (lab.state !== null && !(await this.#app.confirm(question))) return false;
-      keeper.beforeRehearsal = keeper.running;
-    }
-    return starter.startAfresh('rehearsal-cluster', how);
+    return this.#app.activities.current.kind === 'rehearsal';
   }
 }

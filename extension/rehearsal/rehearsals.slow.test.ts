@@ -140,18 +140,18 @@ test('isolates the instant of a link’s files, and returns to the link', () =>
     await user
       .answers('Open Link')
       .runs('openLink', linkWith({ options: { workers: 1 }, files: { 'all.yaml': together(web, service) } }));
-    const { running } = user.app.keeper;
+    const { current } = user.app.activities;
     const { uri } = user.editor.document;
     // A changed folder outlasts the link.
     await user.does('edits', () => user.window.files.write(uri, `${together(web, service)}# mine`));
     await user.runs('rehearse', uri);
     const showInstant = async (): Promise<void> => {
       await clicks(user.answers('Switch Cluster'), { type: 'showInstant', id: 0 });
-      expect([user.app.keeper.running?.shelf, user.app.lab.state?.isIsolated]).toEqual(['rehearsal-cluster', true]);
+      expect([user.app.activities.current.kind, user.app.lab.state?.isIsolated]).toEqual(['rehearsal', true]);
     };
     await showInstant();
     await user.runs('leaveRehearsalCluster');
-    expect(user.app.keeper.running).toEqual(running);
+    expect(user.app.activities.current).toEqual(current);
     await user.runs('leaveLink');
     await user.runs('start');
     await showInstant();

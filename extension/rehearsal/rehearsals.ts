@@ -6,7 +6,6 @@ import type { LabMessage, LabMethods } from '../../lab-cluster/host/protocol.ts'
 import type { RehearsedEffect, RehearsedFiles } from '../../lab-cluster/index.ts';
 import type { FromRehearsalPage, RehearsalPage } from '../../webview/rehearsal/protocol.ts';
 import type { App } from '../app.ts';
-import { sittingKindOf } from '../exams/running-exam.ts';
 import { textOf } from '../lab/errors.ts';
 import { readUserImages } from '../lab/user-images.ts';
 import { WorkerChannel } from '../lab/worker-channel.ts';
@@ -57,7 +56,6 @@ export class Rehearsals implements vscode.Disposable {
       this.#panel.onVisibility(() => this.#panel.isVisible && void this.#marks?.compare()),
       this.#panel.onClose(() => this.#forget()),
       app.secrecy.onChange(hideCauses),
-      app.lab.onState(hideCauses),
     );
   }
 
@@ -76,7 +74,7 @@ export class Rehearsals implements vscode.Disposable {
   }
 
   get #isForbidden(): boolean {
-    return this.#app.warnings.isHidden || sittingKindOf(this.#app.keeper.running?.lesson) === 'exam';
+    return this.#app.secrecy.hidesCauses;
   }
 
   async #start(choice: Choice): Promise<void> {

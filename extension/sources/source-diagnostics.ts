@@ -79,9 +79,9 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
   }
 
   #show(): void {
-    const { warnings, secrecy, extension } = this.#app;
+    const { secrecy, extension } = this.#app;
     const isHidden = (path: string): boolean =>
-      warnings.isHidden || (secrecy.hidesAnswer && isOfCourse(extension, path));
+      secrecy.hidesCauses || (secrecy.hidesAnswer && isOfCourse(extension, path));
     // A base may lack what its overlays add, so it gets no warnings until the user has chosen.
     const typed = this.#open.checked.flatMap(({ check, open }) =>
       check.problems.filter(

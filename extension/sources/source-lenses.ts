@@ -199,7 +199,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     // A base may run under the names that an overlay gives it.
     const hasState = this.#releases.isKnown && (plan.open !== 'overlay' || present.length > 0);
     const state = hasState ? this.#state(plan, refs, present) : undefined;
-    const isExam = this.#app.secrecy.hidesExplanations || this.#app.lab.hasExam;
+    const isExam = this.#app.secrecy.hidesExplanations;
     const undo = isExam || plan.installed !== undefined ? [] : this.#undo(present);
     const rehearse = this.#app.secrecy.hidesCauses ? [] : [rehearseAction(document.uri)];
     const { apply, diff, preview, remove } = actionsOf(plan, document.uri);

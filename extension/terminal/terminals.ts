@@ -49,7 +49,7 @@ export interface TerminalServices {
   readonly extension: vscode.ExtensionContext;
   readonly lab: LabClient;
   readonly columns: Pick<Columns, 'forFiles'>;
-  readonly keeper: { readonly linkFolder: string | undefined };
+  readonly activities: { readonly linkFolder: string | undefined };
   readonly ensureCluster: () => Promise<boolean>;
   readonly confirm: (question: Question) => Promise<boolean>;
 }
@@ -350,7 +350,7 @@ export class Terminals implements vscode.Disposable {
   }
 
   #defaultFolder(): vscode.Uri | undefined {
-    const { linkFolder } = this.#services.keeper;
+    const { linkFolder } = this.#services.activities;
     return linkFolder === undefined ? workspaceFolder() : host.uriOf(linkFolder);
   }
 

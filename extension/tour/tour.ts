@@ -1,14 +1,14 @@
 // Get Started: a guide beside the sample and the cluster view. It follows the file and the cluster, so the user can
 // also act without it.
 import type { FromTour, TourPage } from '../../webview/tour/protocol.ts';
+import { isOwn } from '../activity/activity.ts';
+import type { Move } from '../activity/destination.ts';
 import { closeAppPage, showEntrance } from '../app-page/app-panel.ts';
 import type { App } from '../app.ts';
 import { showFailure } from '../bug-report.ts';
 import { entranceItems } from '../commands/traffic/entrance-target.ts';
 import { firstSample } from '../commands/help/open-sample.ts';
-import { returnToOwn } from '../commands/cluster/switch-cluster.ts';
 import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
-import { ownerOf } from '../lab/cluster-owner.ts';
 import { PagePanel } from '../lessons/page-panel.ts';
 import { prepareApply } from '../project/stand-in-offers.ts';
 import { tourPageType } from '../window/registry.ts';
@@ -72,26 +72,40 @@ class Tour {
     });
     extension.subscriptions.push(
       this.#panel.onMessage((message) => this.#receive(message)),
-      this.#panel.onClose(() => app.lab.isWindowClosing || void this.#queue(() => this.#end())),
+      this.#panel.onClose(() => app.lab.isWindowClosing || void this.#queue(() => this.#leave())),
+      app.activities.onLeave((move) => move.to.kind !== 'tour' && this.#end(move)),
       { dispose: () => this.#following?.dispose() },
     );
   }
 
   /** Without a step, it continues where the user was. */
   open(step?: unknown): Promise<unknown> {
-    return this.#queue(async () => {
-      const app = this.#app;
-      if (ownerOf(app.keeper.running) !== 'user') await returnToOwn(app);
-      if (ownerOf(app.keeper.running) !== 'user') return;
-      // The cluster starts while the window changes.
-      void prepareApply(app).finally(app.clusterView.empty.expectCluster());
-      // The replay has a step of its own.
-      void app.extension.globalState.update(hasReplayedKey, true);
-      const wanted = tourSteps.find(({ id }) => id === step)?.id ?? this.#progress.step;
-      if (wanted !== this.#progress.step) await this.#begin(wanted);
-      await this.#arrange();
-      this.#showPicture();
-    });
+    const moved = this.#app.activities.go((from) => ({
+      to: { kind: 'tour', hasCluster: false },
+      mode: 'resume',
+      keepsCluster: isOwn(from),
+      linkWaits: true,
+      prepare: () => {
+        // A link's terminal must not go on in the user's cluster.
+        if (this.#app.activities.linkFolder !== undefined) this.#app.terminals.close();
+        return { arrange: () => this.#show(step) };
+      },
+    }));
+    // The queue reports a failure, but only when the earlier clicks have ended.
+    moved.catch(() => undefined);
+    return this.#queue(() => moved);
+  }
+
+  async #show(step: unknown): Promise<void> {
+    const app = this.#app;
+    // The cluster starts while the window changes.
+    void prepareApply(app).finally(app.clusterView.empty.expectCluster());
+    // The replay has a step of its own.
+    void app.extension.globalState.update(hasReplayedKey, true);
+    const wanted = tourSteps.find(({ id }) => id === step)?.id ?? this.#progress.step;
+    if (wanted !== this.#progress.step) await this.#begin(wanted);
+    await this.#arrange();
+    this.#showPicture();
   }
 
   applySample(): Promise<unknown> {
@@ -102,13 +116,16 @@ class Tour {
   /** Takes over the tab of a reopened window. */
   restore(panel: vscode.WebviewPanel): void {
     const { file } = this.#progress;
-    if (file === undefined || this.#panel.isOpen) return void panel.dispose();
+    const { activities } = this.#app;
+    const { current } = activities;
+    if (file === undefined || this.#panel.isOpen || !isOwn(current)) return void panel.dispose();
+    activities.note({ ...current, kind: 'tour' });
     this.#panel.use(panel);
     this.#follow(new Sample(this.#app, vscode.Uri.parse(file)));
   }
 
   #follow(sample: Sample): Sample {
-    const { store, manifests, lab, keeper, appliedFiles, terminals } = this.#app;
+    const { store, manifests, lab, appliedFiles, terminals } = this.#app;
     const update = (): void => this.#update();
     this.#sample = sample;
     this.#save({ file: String(sample.uri) });
@@ -117,7 +134,7 @@ class Tour {
       store.onChange(update),
       manifests.onDidRead(update),
       appliedFiles.onChange(update),
-      lab.onState(() => (ownerOf(keeper.running) === 'user' ? update() : this.#panel.dispose())),
+      lab.onState(update),
       store.onChange(() => void this.#forgetEndedFault()),
       terminals.onLine(({ line, exitCode }) => {
         if (exitCode === 0 && /^\s*(?:kubectl|k)\s/.test(line)) this.#operations.add('listPods');
@@ -187,7 +204,7 @@ class Tour {
       case 'openCourse':
         void vscode.commands.executeCommand('setContext', stepKey('open'), true);
         this.#panel.dispose();
-        await this.#end();
+        await this.#leave();
         return vscode.commands.executeCommand('kubelab.openLesson');
     }
   }
@@ -263,15 +280,22 @@ class Tour {
     await this.#switchOn();
   }
 
-  async #end(): Promise<void> {
+  /** The user has closed the guide, and may have opened it again meanwhile. */
+  #leave(): Promise<unknown> {
+    return this.#app.activities.follow((from) =>
+      from.kind === 'tour' && !this.#panel.isOpen
+        ? { to: { ...from, kind: 'own' }, mode: 'resume', keepsCluster: true }
+        : undefined,
+    );
+  }
+
+  async #end({ to }: Move): Promise<void> {
     if (this.#following === undefined) return;
     this.#following.dispose();
     this.#following = undefined;
-    const owner = ownerOf(this.#app.keeper.running);
-    // A lesson or a link has its own cluster.
-    if (owner === 'user') await this.#cleanUp();
-    // A link or a rehearsal goes on in the columns that it finds.
-    if (owner !== 'link' && owner !== 'rehearsal') await this.#app.layout().leave('tour');
+    // Any other activity has a cluster of its own.
+    if (isOwn(to)) await this.#cleanUp();
+    this.#panel.dispose();
     this.#sample = undefined;
     this.#operations.clear();
     this.#save({ step: 'sample', done: [], fault: undefined });

@@ -1,9 +1,9 @@
 // The item in the status bar. It says whose cluster runs, and adds only what is unusual, because the cluster view has
 // the clock and the speed.
+import { type Activity, clusterLabel, isMockExam, isOwn } from '../activity/activity.ts';
 import { vscode } from '../vscode.ts';
 import type { LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
-import { type Owner, ownerLabel, ownerOf } from '../lab/cluster-owner.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import { throttle } from '../lab/throttle.ts';
 import { NEWEST_RELEASE } from '../../lab-cluster/index.ts';
@@ -21,7 +21,7 @@ interface Changing {
 }
 
 /** A browser has no ports. */
-interface Sources extends Pick<App, 'lab' | 'keeper' | 'course' | 'namespaces'> {
+interface Sources extends Pick<App, 'lab' | 'activities' | 'namespaces'> {
   readonly kubectl?: Changing & {
     readonly served: Pick<LabMethods['serve']['result'], 'server' | 'kubeconfig'> | undefined;
   };
@@ -35,7 +35,7 @@ interface Sources extends Pick<App, 'lab' | 'keeper' | 'course' | 'namespaces'> 
  * buttons.
  */
 export function createStatusBar(sources: Sources, { isBrief = false } = {}): vscode.Disposable {
-  const { lab, keeper, namespaces, kubectl, forwards } = sources;
+  const { lab, activities, namespaces, kubectl, forwards } = sources;
   const item = vscode.window.createStatusBarItem(ownerItemId, vscode.StatusBarAlignment.Left, 13);
   item.name = 'Kubelab';
   let shown = '';
@@ -53,15 +53,13 @@ export function createStatusBar(sources: Sources, { isBrief = false } = {}): vsc
     item,
     { dispose: () => update.dispose() },
     lab.onState(() => update()),
-    ...[keeper, namespaces, kubectl, forwards].flatMap((source) => source?.onChange(() => update()) ?? []),
+    ...[activities, namespaces, kubectl, forwards].flatMap((source) => source?.onChange(() => update()) ?? []),
   );
 }
 
 /** A link, a rehearsal and a recording show the button that ends them in its place. */
 function givesWay(sources: Sources): boolean {
-  const { keeper, course } = sources;
-  const hasButton =
-    ['link', 'rehearsal'].includes(ownerOf(keeper.running)) || course.loaded?.teacher.isRecording === true;
+  const hasButton = ['link', 'check', 'rehearsal', 'recording'].includes(sources.activities.current.kind);
   return hasButton && portRemarks(sources).length === 0;
 }
 
@@ -70,36 +68,32 @@ function contentOf(
   state: LabState,
   isBrief: boolean,
 ): Pick<vscode.StatusBarItem, 'text' | 'tooltip' | 'command'> {
-  const { lab, keeper, namespaces } = sources;
-  const noted = ownerOf(keeper.running);
-  // An exam is noted only when it has started.
-  const owner = lab.hasExam && noted !== 'practice' ? 'exam' : noted;
+  const { activities, namespaces } = sources;
+  const activity = activities.current;
   const { name } = namespaces;
-  const { tooltip, command } = clickOf(owner, state);
+  const { tooltip, command } = clickOf(activity, state);
   const remarks: readonly Remark[] = [
     ...stateRemarks(state),
     ...(name === 'default'
       ? []
       : [{ text: `namespace ${name}`, tooltip: `Manifests without a namespace go to ${name}.` }]),
     ...portRemarks(sources),
-    ...versionRemarks(state, owner),
+    ...versionRemarks(state, activity),
   ];
   return {
-    text: [ownerLabel(owner, keeper.running), ...(isBrief ? [] : remarks.flatMap(({ text }) => text ?? []))].join(
-      ' · ',
-    ),
+    text: [clusterLabel(activity), ...(isBrief ? [] : remarks.flatMap(({ text }) => text ?? []))].join(' · '),
     tooltip: [tooltip, ...remarks.map((remark) => remark.tooltip)].join('\n'),
     command,
   };
 }
 
-function clickOf(owner: Owner, { phase }: LabState): { readonly tooltip: string; readonly command: string } {
-  if (owner === 'exam')
+function clickOf(activity: Activity, { phase }: LabState): { readonly tooltip: string; readonly command: string } {
+  if (isMockExam(activity))
     return {
       tooltip: 'Your own cluster waits until the exam ends. Click to show the exam.',
       command: 'kubelab.startExam',
     };
-  if (owner !== 'user') return { tooltip: 'Click to switch to your own cluster.', command: 'kubelab.switchCluster' };
+  if (!isOwn(activity)) return { tooltip: 'Click to switch to your own cluster.', command: 'kubelab.switchCluster' };
   if (phase === 'failed') return { tooltip: 'Click to start the cluster again.', command: 'kubelab.start' };
   return { tooltip: 'This is your own cluster. Click to switch to another.', command: 'kubelab.switchCluster' };
 }
@@ -115,9 +109,9 @@ function stateRemarks({ phase, failure, paused, waiting }: LabState): readonly R
   ];
 }
 
-function versionRemarks({ kubernetes }: LabState, owner: Owner): readonly Remark[] {
+function versionRemarks({ kubernetes }: LabState, activity: Activity): readonly Remark[] {
   if (kubernetes === undefined) return [];
-  const hasNewer = owner === 'user' && kubernetes.minor !== NEWEST_RELEASE.minor;
+  const hasNewer = isOwn(activity) && kubernetes.minor !== NEWEST_RELEASE.minor;
   return [
     {
       tooltip: `${kubernetes.detail}${hasNewer ? ` “Create Cluster from a Preset…” offers ${NEWEST_RELEASE.minor}.` : ''}`,

@@ -1,4 +1,5 @@
 // Opens Get Started in the window of `npm start`.
+import { needsCourse } from '../activity/activity.ts';
 import { existsSync } from 'node:fs';
 import type { App } from '../app.ts';
 import { vscode } from '../vscode.ts';
@@ -15,7 +16,7 @@ export async function welcome(app: App): Promise<void> {
     return;
   // VS Code restores the editors of the last visit, and a lesson arranges its own.
   const isEmpty =
-    vscode.window.tabGroups.all.every(({ tabs }) => tabs.length === 0) && app.keeper.running?.lesson === undefined;
+    vscode.window.tabGroups.all.every(({ tabs }) => tabs.length === 0) && !needsCourse(app.activities.current);
   void app.ensureCluster();
   if (!isEmpty) return;
   await vscode.commands.executeCommand('kubelab.explorer.focus');

@@ -1,4 +1,5 @@
 // Offers to start a cluster for a command that needs one.
+import { isStopped } from '../../activity/activity.ts';
 import type { App } from '../../app.ts';
 
 /**
@@ -12,5 +13,5 @@ export async function offerCluster(app: App, title: string): Promise<boolean> {
     detail: `“${title}” needs a cluster.`,
     action: 'Start Cluster',
   };
-  return (app.keeper.running !== undefined || (await app.confirm(question))) && app.ensureCluster();
+  return (!isStopped(app.activities.current) || (await app.confirm(question))) && app.ensureCluster();
 }

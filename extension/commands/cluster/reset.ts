@@ -1,4 +1,5 @@
 // Replaces the running or saved cluster with a new, empty one.
+import { toEmpty } from '../../activity/own-cluster.ts';
 import { defineCommand } from '../command.ts';
 
 export const reset = defineCommand({
@@ -8,6 +9,6 @@ export const reset = defineCommand({
   picker: { name: 'cluster', hint: 'delete everything and start over' },
   menus: [{ menu: 'view/title', when: 'view == kubelab.explorer', group: '9_cluster@1' }],
   async run(app) {
-    await app.starter.startAfresh();
+    await app.activities.go(toEmpty);
   },
 });

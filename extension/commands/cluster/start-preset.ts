@@ -1,4 +1,6 @@
 // Lets the user choose what a new cluster is like, keeps the choice as a setting, and starts the cluster.
+import { isOwn, NO_CLUSTER } from '../../activity/activity.ts';
+import { toEmpty } from '../../activity/own-cluster.ts';
 import { vscode } from '../../vscode.ts';
 import { chosenRelease, NEWEST_RELEASE, presets, RELEASES, releaseTitle } from '../../../lab-cluster/index.ts';
 import { readSetting } from '../../settings.ts';
@@ -14,7 +16,7 @@ export const startPreset = defineCommand({
     name: 'cluster',
     hint: 'kubeadm, high availability, Kubernetes version',
     // It replaces the user's own cluster, which is out of sight during a lesson or a link's visit.
-    when: ({ lab, keeper }) => lab.state === null || keeper.running?.shelf === 'cluster',
+    when: ({ lab, activities }) => lab.state === null || isOwn(activities.current),
   },
   async run(app) {
     const configuration = vscode.workspace.getConfiguration();
@@ -31,7 +33,7 @@ export const startPreset = defineCommand({
     const isGlobal = vscode.workspace.workspaceFolders === undefined;
     if (chosen.name !== present) await configuration.update('kubelab.preset', chosen.name, isGlobal);
     if (chosen.version !== undefined) await configuration.update('kubelab.kubernetes', chosen.version, isGlobal);
-    await app.starter.startAfresh('cluster');
+    await app.activities.go((from) => toEmpty(isOwn(from) ? from : NO_CLUSTER));
   },
 });
 

@@ -1,4 +1,5 @@
 // Stops the cluster. It is saved, and the next start continues it.
+import { toStopped } from '../../activity/own-cluster.ts';
 import { defineCommand, when } from '../command.ts';
 
 export const stop = defineCommand({
@@ -10,6 +11,8 @@ export const stop = defineCommand({
   async run(app) {
     // A reload keeps a pause, but Start Cluster must give a cluster that runs. The stop rejects this call.
     if (app.lab.state?.paused === true) app.lab.call('resume', null).catch(() => undefined);
-    await app.starter.stop();
+    // The move would first wait for the end of the start.
+    if (app.lab.state?.phase === 'starting') void app.lab.stop();
+    await app.activities.go(toStopped);
   },
 });

@@ -1,7 +1,7 @@
 // Opens the page that starts a mock exam, or the exam that is running. A link or a row of the Lessons view may name the
 // exam and a seed.
+import { isMockExam } from '../../activity/activity.ts';
 import { vscode } from '../../vscode.ts';
-import { sittingKindOf } from '../../exams/running-exam.ts';
 import { defineCommand } from '../command.ts';
 
 const exams = [
@@ -15,8 +15,7 @@ export const startExam = defineCommand({
   picker: { name: 'lessons', hint: 'CKA or CKAD, with a clock' },
   isForExams: true,
   async run(app, name, seed) {
-    const named =
-      sittingKindOf(app.keeper.running?.lesson) === 'exam' ? exams[0] : exams.find(({ label }) => label === name);
+    const named = isMockExam(app.activities.current) ? exams[0] : exams.find(({ label }) => label === name);
     const exam =
       named ?? (await vscode.window.showQuickPick(exams, { placeHolder: 'Which exam are you preparing for?' }));
     if (exam !== undefined)

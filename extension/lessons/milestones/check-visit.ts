@@ -5,6 +5,8 @@ import type { LabMethods } from '../../../lab-cluster/host/protocol.ts';
 import type { Lesson, MilestoneResult, Moment } from '../../../lab-cluster/index.ts';
 import type { CourseEntry, EndPage, MomentPage } from '../../../webview/lesson/protocol.ts';
 import { requestText } from '../../../lab-cluster/pictures/film/film-words.ts';
+import { wayBackTo } from '../../activity/activity.ts';
+import type { Destination, Steps } from '../../activity/destination.ts';
 import type { CourseServices } from '../services.ts';
 import { openProject } from './open-project.ts';
 import type { ProjectFolder } from './project-folder.ts';
@@ -21,8 +23,6 @@ interface VisitParts {
   /** With its history and its film. */
   readonly result: MilestoneResult;
   readonly show: (page: MomentPage | EndPage) => void;
-  /** Whether a cluster of a check still runs. */
-  readonly isVisiting: () => boolean;
 }
 
 /** It keeps the result, because the milestone doesn't run while the check's cluster does. */
@@ -47,28 +47,27 @@ export class CheckVisit {
       });
   }
 
-  async showFailure(requirement: number): Promise<void> {
+  toFailure(requirement: number): Destination | undefined {
     const { moment, title = '', text = '' } = this.#parts.result.requirements[requirement] ?? {};
-    if (moment !== undefined) await this.#showMoment(moment, { title, text });
+    return moment && this.#toMoment(moment, { title, text });
   }
 
-  async followRequest(actIndex: number, index: number): Promise<void> {
+  toRequest(actIndex: number, index: number): Destination | undefined {
     const act = this.#parts.result.film?.acts[actIndex];
     const request = act?.requests[index];
-    if (act === undefined || request === undefined) return;
+    if (act === undefined || request === undefined) return undefined;
     const { startUs, endUs, answeredUs: timeUs = endUs } = request;
     const words = { title: act.title, text: `Customer ${index + 1} was ${requestText(request)}.`, isOfFilm: true };
-    await this.#showMoment({ type: 'request', timeUs, startUs, endUs }, words);
-    this.#parts.services.clusterView.films.noteFollowing();
+    return this.#toMoment({ type: 'request', timeUs, startUs, endUs }, words);
   }
 
   /** Only a check that has passed, and has counted its customers, leads to the end. */
-  async showEnd(): Promise<void> {
+  async toEnd(): Promise<Destination | undefined> {
     const { services, entry, lesson, folder, result } = this.#parts;
     const { film, figures, hasPassed } = result;
     const timeUs = film?.acts.at(-1)?.toUs;
-    if (!hasPassed || figures === undefined || film === undefined || timeUs === undefined) return;
-    if (this.#end !== undefined) return this.#openApplication();
+    if (!hasPassed || figures === undefined || film === undefined || timeUs === undefined) return undefined;
+    if (this.#end !== undefined) return void (await this.#openApplication());
     const page: EndPage = {
       ...{ kind: 'end', entry, figures, noun: film.noun, notice: '', isBusy: false },
       milestones: lesson.project?.number ?? 1,
@@ -77,7 +76,7 @@ export class CheckVisit {
       isOwnWork: (await folder.notes()).isOwnWork === true,
       isInBrowser: host.showFolder === undefined,
     };
-    await this.#replay(page, { timeUs }, async () => {
+    return this.#toReplay(page, { timeUs }, async () => {
       this.#end = page;
       await services.lab.call('resume', null);
       await this.#openApplication();
@@ -96,7 +95,7 @@ export class CheckVisit {
     await openProject(services.lab, lesson.rehearsal);
   }
 
-  #showMoment(moment: Moment, words: Pick<MomentPage, 'title' | 'text' | 'isOfFilm'>): Promise<void> {
+  #toMoment(moment: Moment, words: Pick<MomentPage, 'title' | 'text' | 'isOfFilm'>): Destination | undefined {
     const { services, entry } = this.#parts;
     const { clusterView } = services;
     const request = moment.type === 'request' && {
@@ -104,32 +103,35 @@ export class CheckVisit {
       ...(moment.endUs && { requestEndUs: moment.endUs }),
     };
     const page = { kind: 'moment', entry, ...words, shows: moment.type, isBusy: false } as const;
-    return this.#replay(page, { timeUs: moment.timeUs, ...request }, (lost) => {
+    return this.#toReplay(page, { timeUs: moment.timeUs, ...request }, (lost) => {
       clusterView.showTab('Application');
       if (moment.type === 'box') clusterView.showBox(moment.box);
       else if (lost !== undefined) clusterView.showPacket(lost);
+      if (words.isOfFilm) clusterView.films.noteFollowing();
     });
   }
 
-  async #replay(
+  #toReplay(
     page: MomentPage | EndPage,
     instant: Omit<Instant['params'], 'options' | 'inputs'>,
     use: (lost: Instant['result']['lost']) => unknown,
-  ) {
-    const { services, result, show, isVisiting } = this.#parts;
-    const { lab, keeper, starter } = services;
-    if (result.timeline === undefined) return;
-    const left = keeper.running;
-    if (!isVisiting()) keeper.beforeRehearsal = left;
-    this.#end = undefined;
-    show({ ...page, isBusy: true });
-    try {
-      if (!(await starter.startAfresh('rehearsal-cluster', { isIsolated: true }))) return;
-      // With this note, a reload returns to the milestone.
-      keeper.running = { shelf: 'rehearsal-cluster', lesson: left?.lesson };
-      await use((await lab.call('openInstant', { ...result.timeline, ...instant })).lost);
-    } finally {
-      if (isVisiting() || lab.state === null) show(page);
-    }
+  ): Destination | undefined {
+    const { services, result, show } = this.#parts;
+    const { timeline } = result;
+    const milestone = wayBackTo(services.activities.current);
+    if (timeline === undefined || milestone.kind !== 'lesson') return undefined;
+    const arrange = async (started: Promise<boolean>): Promise<void> => {
+      try {
+        if (await started) await use((await services.lab.call('openInstant', { ...timeline, ...instant })).lost);
+      } finally {
+        show(page);
+      }
+    };
+    const prepare = (): Steps => {
+      this.#end = undefined;
+      show({ ...page, isBusy: true });
+      return { arrange };
+    };
+    return { to: { kind: 'check', milestone }, mode: 'start', prepare };
   }
 }

@@ -43,10 +43,21 @@ export class Screen {
   }
 }
 
+let answerDelayMs: (() => number) | undefined;
+
+/** Until the result is called, each answer of the window takes this long, so that answers overtake each other. */
+export function delayAnswers(delayMs: () => number): () => void {
+  answerDelayMs = delayMs;
+  return () => (answerDelayMs = undefined);
+}
+
 /** The window is another process than the extension, so it acts later, in the order of the requests. */
 export async function later<T>(act: () => T): Promise<Awaited<T>> {
   await new Promise((resolve) => setImmediate(resolve));
-  return await act();
+  const answer = await act();
+  const delayMs = answerDelayMs?.();
+  if (delayMs !== undefined) await new Promise((resolve) => setTimeout(resolve, delayMs));
+  return answer;
 }
 
 /** ` (a, b)` for the names whose value is true. */

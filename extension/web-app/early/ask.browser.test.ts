@@ -40,6 +40,8 @@ test('a question on Home leads to an answer, whose example survives a reload and
   await look(tab, 'changed');
   await tab.type('kubelab help apply vs create | head -3');
   await tab.untilTerminalShows('Answer: kubectl apply');
+  await lesson.getByRole('button', { name: 'Leave', exact: true }).click();
+  await showMe.waitFor();
   await page.getByRole('link', { name: 'Home' }).click();
   await home.getByText('See what Kubernetes').waitFor();
   expect(tab.errors).toEqual([]);

@@ -36,6 +36,7 @@ function createLayout({ terminals }: CourseServices, places: Places): Layout {
     },
     revealPage: (page) => Promise.resolve(page.reveal()),
     announceLesson: (page) => Promise.resolve(page.reveal()),
+    showExamPage: (page) => places.showExamPage(page),
     // Home covers all areas.
     maximiseHome: () => Promise.resolve(),
     releaseHome: () => Promise.resolve(),

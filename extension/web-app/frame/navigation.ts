@@ -3,8 +3,8 @@
 import { EXAM_NAMES } from '../../../lab-cluster/index.ts';
 import type { FromHome } from '../../../webview/home/protocol.ts';
 import { hashOf, isLookUp } from '../../../webview/home/routes.ts';
+import { isMockExam } from '../../activity/activity.ts';
 import type { App } from '../../app.ts';
-import { sittingKindOf } from '../../exams/running-exam.ts';
 import {
   HOME,
   hasLink,
@@ -66,7 +66,7 @@ export class Navigation {
   start(openLink: (() => Promise<void>) | undefined): void {
     const { course, home } = this.#shell;
     // The clock of an exam keeps running, so a visit without an address returns to it.
-    const isExam = location.hash === '' && sittingKindOf(this.#app.keeper.running?.lesson) === 'exam';
+    const isExam = location.hash === '' && isMockExam(this.#app.activities.current);
     const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
     if (arrival?.type === 'navigate' && !isEmbedded())
       this.#app.course.load().home.noteGivenLink(arrival.name.replace(/^[^#]*/, ''));
@@ -167,14 +167,16 @@ export class Navigation {
     if (address === PLAYGROUND) return places.openPlayground();
     if (address === GET_STARTED) return this.#shell.commands.execute('kubelab.getStarted');
     if (address === OPENED_LINK) return places.showOpenedLink();
-    await places.untilOwnClusterRuns();
     if (exam !== undefined) return (!isClicked && (await places.restoreScore())) || exams.open(exam);
     if (!isClicked && !(await places.mayLeaveLink())) return undefined;
     if (!isClicked && this.#visited.size > 0 && !this.#visited.has(address)) home.noteGivenLink(address);
+    const cameFrom = this.#shell.home.isShown ? this.#shell.home.route : undefined;
     // The cluster's worker and view load while the course reads the lesson's files.
     this.#app.lab.expectStart();
     if (places.isEmpty && /^#\/(?:lesson|drill|example)\//.test(address)) this.#app.clusterView.show(true);
-    return isClicked && !isLookUp(this.#shell.home.route) ? home.open(address) : home.openLink(address);
+    return isClicked && !isLookUp(this.#shell.home.route)
+      ? home.open(address, cameFrom)
+      : home.openLink(address, cameFrom);
   }
 
   #showHome(route: string): void {

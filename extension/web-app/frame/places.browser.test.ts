@@ -50,6 +50,12 @@ test('a lesson and the playground keep their state, and the texts of users stay 
   await tab.untilTerminalShows('what-a-cluster-is $');
   await tab.lesson.getByText('Task 2 of 3').waitFor();
   expect([await page.locator('.xterm').count(), await tab.editor.count()]).toEqual([1, 0]);
+
+  await goTo(tab, 'Exams');
+  await tab.home.getByRole('button', { name: 'Start a CKAD mock exam' }).click();
+  await expect(page.getByRole('tab')).toHaveText(['Mock Exam']);
+  const exam = page.frameLocator('iframe[data-view="kubelab.exam"]');
+  await expect(exam.getByRole('button', { name: 'Start the exam' })).toBeInViewport();
   expect(tab.errors).toEqual([]);
 });
 

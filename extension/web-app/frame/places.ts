@@ -1,10 +1,18 @@
 // The places of the page: the course, an exam, a link and the playground. It fills the areas for each, and returns
 // there after a reload.
 import type * as api from 'vscode';
+import {
+  type Activity,
+  hasLesson,
+  isOwn,
+  isStopped,
+  linkOf,
+  NO_CLUSTER,
+  needsCourse,
+} from '../../activity/activity.ts';
+import type { Destination, Steps } from '../../activity/destination.ts';
 import type { App } from '../../app.ts';
-import { EXAM_RUNS } from '../../exams/mock-exams.ts';
-import { sittingKindOf } from '../../exams/running-exam.ts';
-import type { TourScene } from '../../layout/layout.ts';
+import type { GuidingPage, TourScene } from '../../layout/layout.ts';
 import { showsObject } from '../../window/object-documents.ts';
 import {
   appPageType,
@@ -30,6 +38,8 @@ const PLACE = 'page.place';
 const OPEN_FILES = 'page.openFiles';
 const OPEN_OBJECTS = 'page.openObjects';
 const HAS_TOUR = 'page.hasTour';
+/** No file or terminal belongs to this folder. */
+const NO_FOLDER = Uri.file('/nowhere');
 const SAMPLE = 'first-app.yaml';
 
 /** The tabs of the playground that show objects of the cluster, such as Describe and Edit. */
@@ -61,9 +71,9 @@ export class Places {
     this.#files = { label: 'Files', rank: 1, element: filesTab.element };
     shell.frame.side.add(this.#files);
     shell.panels.onClose(
-      (type) => type === examPageType && queueMicrotask(() => void this.leave('exam').catch(shell.report)),
+      (type) => type === examPageType && queueMicrotask(() => void this.#afterExamPage().catch(shell.report)),
     );
-    shell.panels.onClose(() => setTimeout(() => this.isEmpty && !this.#isLinkOpening && this.#emptied.fire()));
+    shell.panels.onClose(() => setTimeout(() => void this.#reportIfEmpty()));
     shell.panels.onWork(() => this.#changes.fire());
     editors.onDidChangeTabs(() => this.#noteOpenFiles());
   }
@@ -76,7 +86,7 @@ export class Places {
   get work(): Work | undefined {
     const { panels } = this.#shell;
     if (panels.hasPage) return panels.work;
-    const isCopy = this.#app().keeper.running?.link?.isCopy === true;
+    const isCopy = linkOf(this.#activity)?.isCopy === true;
     if (this.#place === 'link') return { address: OPENED_LINK, title: isCopy ? 'Replayed copy' : 'Shared link' };
     return this.#place === 'playground' || this.#place === undefined
       ? { address: PLAYGROUND, title: 'Playground' }
@@ -90,14 +100,14 @@ export class Places {
 
   /** Fills the areas for the lesson, the exam or the link that ran before. */
   async restore(): Promise<void> {
-    const { keeper, clusterView, ensureCluster } = this.#app();
-    const noted = keeper.running?.lesson;
-    if (noted === undefined) return this.showOpenedLink();
-    if (sittingKindOf(noted) === undefined) {
+    const { clusterView, ensureCluster } = this.#app();
+    if (!needsCourse(this.#activity)) return this.showOpenedLink();
+    if (hasLesson(this.#activity)) {
       clusterView.show(true);
       await this.#shell.panels.restore(lessonPageType, 'Lesson');
     }
     await ensureCluster();
+    await this.#app().activities.settled;
   }
 
   /** False unless the score of an exam was shown before the reload. */
@@ -109,40 +119,30 @@ export class Places {
     return true;
   }
 
-  /**
-   * After a reload the playground's cluster continues by itself. Another one can replace it only when it has started.
-   */
-  async untilOwnClusterRuns(): Promise<void> {
-    const { keeper, ensureCluster } = this.#app();
-    if (keeper.running !== undefined && keeper.running.lesson === undefined) await ensureCluster();
-  }
-
   /** Shows the playground, if its cluster has continued without it. */
   async showOwnCluster(): Promise<void> {
-    if (this.#place === undefined && this.#app().keeper.running !== undefined) await this.#showPlayground();
+    if (this.#place === undefined && isOwn(this.#activity) && !isStopped(this.#activity)) await this.#showPlayground();
   }
 
   async showOpenedLink(): Promise<void> {
-    const { linkFolder } = this.#app().keeper;
+    const { linkFolder } = this.#app().activities;
     if (linkFolder !== undefined) await this.showLink(Uri.file(linkFolder), undefined);
   }
 
-  /** Shows the place of the cluster that ran before a link. */
+  /** Shows the place of the cluster that ran before a link. A lesson or an exam shows its own. */
   async showAgain(): Promise<void> {
     this.#place = undefined;
-    await this.restore();
+    await this.showOpenedLink();
     await this.showOwnCluster();
     this.#changes.fire();
     if (this.isEmpty) this.#emptied.fire();
   }
 
   async mayLeaveLink(): Promise<boolean> {
-    const { keeper, confirm } = this.#app();
-    if (keeper.running?.link?.isCopy === true) return true;
+    const link = linkOf(this.#activity);
+    if (link === undefined || link.isCopy) return true;
     const detail = 'Opening this address stops the cluster of the link. Its objects will be lost.';
-    return (
-      keeper.linkFolder === undefined || confirm({ message: 'Leave the link’s cluster?', detail, action: 'Open It' })
-    );
+    return this.#app().confirm({ message: 'Leave the link’s cluster?', detail, action: 'Open It' });
   }
 
   async showLesson(folder: Uri, file: Uri | undefined, kind: 'lesson' | 'drill' | 'milestone'): Promise<void> {
@@ -183,7 +183,31 @@ export class Places {
 
   /** Asks first if that ends a link with changed files. */
   async openPlayground(): Promise<void> {
-    if (await this.#app().links().mayLeave()) await this.#showPlayground();
+    const app = this.#app();
+    await app.activities.go((from) => ({ ...this.toPlayground(from), confirm: () => app.links().mayLeave() }));
+  }
+
+  toPlayground(from: Activity): Destination {
+    const prepare = async (): Promise<Steps> => {
+      const isBack = this.#isBackInPlayground;
+      await this.#enterPlayground();
+      return { arrange: () => this.#fillPlayground({ isBack }) };
+    };
+    // The playground's terminal starts the cluster.
+    return { to: isOwn(from) ? from : NO_CLUSTER, mode: 'resume', keepsCluster: isOwn(from), prepare };
+  }
+
+  /** The first and the last page of an exam have the whole window, like its tasks. */
+  async showExamPage(page: GuidingPage): Promise<void> {
+    page.reveal(ViewColumn.One);
+    // The tour and a link would lose their terminals, so they stay beside the page.
+    if (this.#folder === undefined || this.#activity.kind !== 'own') return;
+    const hadExam = this.#memory.get<Place>(PLACE) === 'exam';
+    this.#shell.frame.setPurpose('exam');
+    this.#app().clusterView.close();
+    await this.#enter('exam', NO_FOLDER);
+    // After a reload, the address tells which exam it was.
+    if (!hadExam) void this.#memory.update(PLACE, undefined);
   }
 
   /** Get Started is a guide beside the playground. */
@@ -215,11 +239,10 @@ export class Places {
 
   /** For a link that Stop Cluster or a preset has ended. A lesson, an exam and another link show their own places. */
   async leaveLink(): Promise<void> {
-    const { running } = this.#app().keeper;
     if (this.#place !== 'link') return;
     // A terminal would start the cluster that the user has just stopped.
-    if (running === undefined) await this.#enterPlayground();
-    else if (running.shelf === 'cluster') await this.#showPlayground();
+    if (isStopped(this.#activity)) await this.#enterPlayground();
+    else if (isOwn(this.#activity)) await this.#showPlayground();
   }
 
   /** If the user has closed the page of this place, the playground follows, unless Home is shown. */
@@ -228,7 +251,8 @@ export class Places {
     // A link that opens has stopped the lesson, and shows its own place soon.
     if (place !== this.#place || isOpen || this.#isLinkOpening) return;
     this.#place = undefined;
-    if (!this.#shell.home.isShown) await this.#showPlayground();
+    const { home, panels } = this.#shell;
+    if (!home.isShown && !panels.hasPage && isOwn(this.#activity)) await this.#showPlayground();
   }
 
   /** A lesson or an exam first gets its own terminal back. An exam has no second one. */
@@ -256,15 +280,40 @@ export class Places {
   }
 
   get #isLinkOpening(): boolean {
-    return this.#app().keeper.running?.link?.isOpening === true;
+    return this.#app().activities.move?.to.kind === 'link';
   }
 
-  /** Leaves a lesson or a link, and shows the user's own cluster. */
+  get #activity(): Activity {
+    return this.#app().activities.current;
+  }
+
+  /** The page was reloaded in the playground. */
+  get #isBackInPlayground(): boolean {
+    return this.#place === undefined && this.#memory.get<Place>(PLACE) === 'playground';
+  }
+
+  /** The window is also empty for a moment on the way from one place to another. */
+  async #reportIfEmpty(): Promise<void> {
+    await this.#app().activities.settled;
+    if (this.isEmpty) this.#emptied.fire();
+  }
+
+  /** The course first decides what becomes of the exam. */
+  async #afterExamPage(): Promise<void> {
+    const { activities } = this.#app();
+    await activities.settled;
+    if (this.#place === 'exam' && this.#shell.panels.get(examPageType) === undefined) await this.leave('exam');
+  }
+
+  /** Call this only while the window is with the user's own cluster. */
   async #showPlayground(): Promise<void> {
-    const { keeper, starter, terminals } = this.#app();
-    const isBack = this.#place === undefined && this.#memory.get<Place>(PLACE) === 'playground';
+    const isBack = this.#isBackInPlayground;
     await this.#enterPlayground();
-    if (keeper.running?.lesson !== undefined || keeper.linkFolder !== undefined) await starter.stop();
+    await this.#fillPlayground({ isBack });
+  }
+
+  async #fillPlayground({ isBack }: { readonly isBack: boolean }): Promise<void> {
+    const { terminals } = this.#app();
     if (this.#memory.get(HAS_TOUR) === true)
       await this.#enterTour().then(() => this.#shell.panels.restore(tourPageType, 'Get Started'));
     if (isBack) await this.#shell.panels.restoreAppPage();
@@ -274,15 +323,12 @@ export class Places {
 
   /** Shows the files that were open. The first visit gets a sample. */
   async #enterPlayground(): Promise<void> {
-    const { course, clusterView } = this.#app();
+    const { clusterView } = this.#app();
     const { frame, workspace } = this.#shell;
-    const { exams } = course.load();
-    if (exams.running === 'exam') throw new Error(EXAM_RUNS);
     const folder = Uri.file(WORKSPACE);
     const paths = this.#memory.get<readonly string[]>(OPEN_FILES) ?? (await this.#addSample());
     const objects = this.#memory.get<OpenObjects>(OPEN_OBJECTS, { uris: [], isInFront: false });
-    const hasOwnCluster = this.#app().keeper.running?.shelf === 'cluster';
-    await exams.leavePractice();
+    const hasOwnCluster = isOwn(this.#activity) && !isStopped(this.#activity);
     frame.setPurpose('playground');
     clusterView.show(true);
     await this.#enter('playground', folder);

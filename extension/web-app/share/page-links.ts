@@ -32,7 +32,7 @@ export function addLinks(
     offer: (link) => offer(link, links),
     show: (folder, file) => places.showLink(folder, file),
     showEarlier: () => places.showAgain(),
-    showOwn: () => places.openPlayground(),
+    toPlayground: (from) => places.toPlayground(from),
     showEnded: () => places.leaveLink(),
   };
   commands.register('kubelab.page.share', () => commands.execute('kubelab.shareLink'));

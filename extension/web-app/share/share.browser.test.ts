@@ -124,6 +124,17 @@ test('a lesson outlasts bad links, and comes back after a link that has survived
   expect(tab.errors).toEqual([]);
 });
 
+test('Keep in Playground shows the playground, also if no cluster ran before the link', async ({ openPage }) => {
+  const tab = await openPage(`#${small}`);
+  await message(tab, 'The commands in the link have run').waitFor();
+  await upload(tab, { 'mine.yaml': '' });
+  await button(tab, 'Leave the link’s cluster').click();
+  await button(tab, 'Keep in Playground').click();
+  await untilAddress(tab, '#/playground');
+  await expect.poll(() => fileNames(tab)).toContain('link/mine.yaml');
+  expect(tab.errors).toEqual([]);
+});
+
 test('an embedded link loads nothing before the click, and stores nothing', async ({ openPage, site }) => {
   const { url, sent } = site;
   const article = await serveSite(() => `<body style="width: 800px">${embedSnippet(url, small)}`);

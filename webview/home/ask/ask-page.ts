@@ -28,7 +28,7 @@ const LOOKS: Readonly<Record<HitKind, readonly [HomeIcon, string]>> = {
 const TYPING_PAUSE_MS = 80;
 
 /** It stays, so that the user comes back to the same hits. */
-let query = '';
+let query: string | undefined;
 let shownRoute: Route | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -36,7 +36,8 @@ export function askPage(context: HomeContext, route: Route): TemplateResult {
   const { found } = context.state;
   if (route !== shownRoute) {
     shownRoute = route;
-    ask(context, query);
+    // In VS Code, an example closes Home. The extension then still has the last search.
+    ask(context, query ?? found?.query ?? '');
     queueMicrotask(selectField);
   }
   return html`<div class="ask-page">
@@ -64,7 +65,7 @@ function selectField(): void {
 function ask({ send }: HomeContext, text: string): void {
   query = text;
   clearTimeout(timer);
-  timer = setTimeout(() => send({ type: 'search', query }), TYPING_PAUSE_MS);
+  timer = setTimeout(() => send({ type: 'search', query: text }), TYPING_PAUSE_MS);
 }
 
 function field(context: HomeContext): TemplateResult {
@@ -79,13 +80,13 @@ function field(context: HomeContext): TemplateResult {
   };
   return html`<div role="search" class="field row">${icon('search')}
     <input type="search" aria-label="Your question" placeholder="Try “port vs targetPort”, or paste an error" maxlength="2000" spellcheck="false"
-      .value=${live(query)} @input=${onInput} @keydown=${onKey}>
+      .value=${live(query ?? '')} @input=${onInput} @keydown=${onKey}>
   </div>`;
 }
 
 /** The first question waits for the index. Later ones are answered at once, and the last hits stay until then. */
 function isLoading(found: Found | undefined): boolean {
-  return query.trim() !== '' && (found === undefined || found.topics !== undefined);
+  return (query ?? '').trim() !== '' && (found === undefined || found.topics !== undefined);
 }
 
 function statusOf(found: Found | undefined): string {

@@ -149,10 +149,6 @@ test('a learner passes the first milestone with their own file, and watches the 
     await untilText(frame, 'Task 1 of');
     const folder = await frame.locator('.project-place code').innerText();
     await until('the file', async () => existsSync(path.join(folder, 'k8s/mine.yaml')), Boolean);
-    // The page appears before its editors do. Arranging them would cover Home, which the next step opens.
-    await untilTabs(page, ['Milestone', 'mine.yaml', 'Kubelab']);
-    await untilGroup(page, 'Kubelab', ({ height }) => height < FOLDED_PX);
-    await page.locator('.editor-group-container .xterm-rows').getByText('cafe').first().waitFor();
   });
   await test.step('the film of the opening day has the whole editor area, and ends in the open café', async () => {
     await page.setViewportSize(LAPTOP);
