@@ -125,7 +125,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     showLog: () => log.show(),
     logTerminals: new LogTerminals({ ...cluster, extension, terminals }),
     ensureCluster,
-    chooseClusterFor: (uri) => chooseClusterFor(app, uri),
+    chooseClusterFor: (uri) => chooseClusterFor(app, uri).finally(() => clusterView.actions.beginAgain()),
     confirm,
     get warnings() {
       return warnings;

@@ -22,6 +22,15 @@ test('leaving the view overtakes a running action, but not one that begins after
   expect(actions.isOvertaken).toBe(false);
 });
 
+test('an action that has closed the view itself is not overtaken', async () => {
+  const actions = new RunningActions();
+  const end = begin(actions);
+  actions.noteLeaving();
+  actions.beginAgain();
+  expect(actions.isOvertaken).toBe(false);
+  await end();
+});
+
 test('an action that fails has ended too', async () => {
   const actions = new RunningActions();
   await expect(actions.run(() => Promise.reject(new Error('No cluster')))).rejects.toThrow('No cluster');

@@ -3,7 +3,7 @@
 export class RunningActions {
   #timesLeft = 0;
   /** The oldest one comes first. */
-  readonly #running: { readonly timesLeft: number }[] = [];
+  readonly #running: { timesLeft: number }[] = [];
 
   /** The user has covered or closed the view since their newest running action began. That choice is newer. */
   get isOvertaken(): boolean {
@@ -13,6 +13,12 @@ export class RunningActions {
 
   noteLeaving(): void {
     this.#timesLeft += 1;
+  }
+
+  /** Call this when the newest action has rearranged the window itself. That wasn't the user turning away. */
+  beginAgain(): void {
+    const newest = this.#running.at(-1);
+    if (newest !== undefined) newest.timesLeft = this.#timesLeft;
   }
 
   /** Every command runs through here, and so does every button of the page. */

@@ -39,6 +39,8 @@ export interface OpenWhatIf extends WhatIfRun {
 /** The What if of an edit needs no box. */
 export interface Trial extends WhatIfRun {
   readonly question: EditQuestion;
+  /** The title of the lesson task in which it was tried. A saved trial must not run in another lesson's cluster. */
+  readonly task?: string | undefined;
 }
 
 export interface WhatIfRun {

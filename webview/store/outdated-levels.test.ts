@@ -48,6 +48,12 @@ describe('a trial', () => {
     expect(kinds(view)).toEqual(['trial']);
   });
 
+  test('ends when a lesson begins', async () => {
+    const view = await openTrial();
+    await view.editorState({ lesson: { place: 'Task 1', title: 'Run a pod', hidesCauses: false } });
+    expect(kinds(view)).toEqual([]);
+  });
+
   test('is out of date after a command, but not after a click in the tree', async () => {
     const view = await openTrial();
     const isLastOutdated = () => view.state.lastTrial && isOutdated(view.state.lastTrial.basis, view.state.lab);

@@ -133,7 +133,9 @@ export function withPreview(state: ViewState, preview: Preview | undefined): Vie
 /**
  * A task opens its box once, so the user can close it. The next task shows its own picture, and a drill has no boxes.
  */
-export function withLessonBox(state: ViewState, strip: LessonStrip | undefined): ViewState {
+export function withLessonBox(before: ViewState, strip: LessonStrip | undefined): ViewState {
+  const isOfOtherTask = levelOf(before, 'trial')?.task !== strip?.title;
+  const state = isOfOtherTask ? withLevels(before, without(before.levels, 'trial')) : before;
   const { lesson, levels } = state;
   if (strip?.hidesCauses === true) return withLevels(state, without(levels, 'box', 'whatIf', 'trial'));
   const isSameBox = JSON.stringify(strip?.box) === JSON.stringify(lesson?.box);

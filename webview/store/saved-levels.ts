@@ -2,13 +2,12 @@
 import { isBoxAddress } from '../../lab-cluster/pictures/inside/box-address.ts';
 import type { BoxAddress, BoxLink } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { EditQuestion } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
-import type { Basis } from './basis.ts';
-import { type Level, open } from './levels.ts';
+import { type Level, type LevelOf, open } from './levels.ts';
 
 export type SavedLevel =
   | { readonly kind: 'result' | 'known' | 'requests' | 'legend' }
   | { readonly kind: 'box'; readonly address: BoxAddress; readonly via?: BoxLink | undefined }
-  | { readonly kind: 'trial'; readonly question: EditQuestion; readonly basis: Basis };
+  | Pick<LevelOf<'trial'>, 'kind' | 'question' | 'basis' | 'task'>;
 
 export function savedLevels(levels: readonly Level[]): readonly SavedLevel[] {
   return levels.flatMap((level) => savedLevel(level) ?? []);
@@ -25,7 +24,7 @@ function savedLevel(level: Level): SavedLevel | undefined {
     case 'box':
       return level.isOfLesson === true ? undefined : { kind: 'box', address: level.address, via: level.via };
     case 'trial':
-      return { kind: 'trial', question: level.question, basis: level.basis };
+      return { kind: 'trial', question: level.question, basis: level.basis, task: level.task };
     default:
       return undefined;
   }
@@ -49,8 +48,9 @@ function loadLevel(saved: SavedLevel): Level | undefined {
       return isBoxAddress(saved.address) ? { kind: 'box', address: saved.address, via, isRestored: true } : undefined;
     }
     case 'trial': {
-      const { question, basis } = saved;
-      return isQuestion(question) && typeof basis?.newest === 'number' ? { kind: 'trial', question, basis } : undefined;
+      const { question, basis, task } = saved;
+      const isWhole = isQuestion(question) && typeof basis?.newest === 'number';
+      return isWhole ? { kind: 'trial', question, basis, task } : undefined;
     }
     default:
       return undefined;

@@ -3,10 +3,10 @@
 import type { ManifestPlace } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { EditQuestion } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
 import type { WhatIfState } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
-import { type Basis, basisOf, isOutdated } from './basis.ts';
+import { basisOf, isOutdated } from './basis.ts';
 import type { HostLink } from './host-link.ts';
 import { levelOf, shownComparison, shownWhatIf } from './levels.ts';
-import type { OpenWhatIf, WhatIfRun } from './opened-box.ts';
+import type { OpenWhatIf, Trial, WhatIfRun } from './opened-box.ts';
 import type { ViewStore } from './view-store.ts';
 
 interface Effects {
@@ -33,7 +33,7 @@ export class WhatIfs {
     store.subscribe(() => {
       const shown = shownWhatIf(store.state);
       if (shown?.kind !== this.#running?.kind) this.#stop();
-      if (shown?.kind === 'trial' && shown.state === undefined) this.#runTrial(shown.question, shown.basis);
+      if (shown?.kind === 'trial' && shown.state === undefined) this.#runTrial(shown);
     });
   }
 
@@ -73,7 +73,8 @@ export class WhatIfs {
   tryEdit(question: EditQuestion): void {
     this.#effects.stopReplay();
     this.back();
-    this.#store.dispatch({ do: 'open', level: { kind: 'trial', question, basis: basisOf(this.#store.state.lab) } });
+    const { lab, lesson } = this.#store.state;
+    this.#store.dispatch({ do: 'open', level: { kind: 'trial', question, basis: basisOf(lab), task: lesson?.title } });
   }
 
   readonly closeEdit = (): void => this.#store.dispatch({ do: 'leave', kind: 'trial' });
@@ -109,11 +110,12 @@ export class WhatIfs {
   }
 
   /** A reloaded page has only the question of its trial, so it runs that again. */
-  #runTrial(question: EditQuestion, basis: Basis): void {
-    const { lab } = this.#store.state;
+  #runTrial({ question, basis, task }: Trial): void {
+    const { lab, lesson } = this.#store.state;
     if (lab?.phase !== 'running') return;
     // The user has done something else while the page was hidden. A restarted cluster has no actions yet.
-    if (lab.newest !== 0 && isOutdated(basis, lab)) return this.closeEdit();
+    const hasMovedOn = lab.newest !== 0 && isOutdated(basis, lab);
+    if (hasMovedOn || task !== lesson?.title) return this.closeEdit();
     this.#start({ kind: 'trial' }, () => this.#host.call('beginWhatIfEdit', { question }), this.closeEdit);
   }
 

@@ -1,7 +1,7 @@
 // The moves of the random walk through the playground, and what must hold after each of them.
 import { expect } from '@playwright/test';
 import { chooseAction } from '../drive/cluster-page.ts';
-import type { PageTab } from './driver.ts';
+import { type PageTab, paste } from './driver.ts';
 import { ready, runCommand } from './file-steps.ts';
 
 export interface Walk {
@@ -12,6 +12,8 @@ export interface Walk {
   readonly sample: string;
   /** How many commands were typed. Each one ends by printing its number. */
   commands: number;
+  /** How often a picture of the present was compared with kubectl. */
+  comparisons: number;
 }
 
 type Move = (walk: Walk) => Promise<unknown>;
@@ -25,7 +27,8 @@ export const moves: Readonly<Record<string, Move>> = {
   'What if, then Apply': async (walk) => (await whatIf(walk)) && apply(walk),
   'What if, then a command': async (walk) => (await whatIf(walk)) && change(walk),
   'a command': change,
-  'a request': (walk) => run(walk, "curl -sm2 -o /dev/null $(kubectl get svc web -o jsonpath='{..ip}')"),
+  'a request': request,
+  'What if, then a request': async (walk) => (await whatIf(walk)) && request(walk),
   'a fault or its repair': toggleNode,
   Undo: undo,
   'a drag along the timeline': drag,
@@ -44,8 +47,10 @@ function pick<Item>({ roll }: Walk, items: readonly Item[]): Item {
 async function run(walk: Walk, command: string): Promise<string> {
   const { terminal } = walk.tab;
   const number = ++walk.commands;
-  await walk.tab.type(`out=$(${command}); clear; echo "[${number}:" $out "]"`);
-  const printed = new RegExp(`\\[${number}:([^"$]*)\\]`);
+  const keys = terminal.locator('textarea');
+  await paste(keys, `out=$(${command}); clear; echo "[${number}:" $out "]"`);
+  await keys.press('Enter');
+  const printed = new RegExp(`\\[${number}:([^$]*)\\]`);
   const read = async () => printed.exec((await terminal.locator('.xterm-rows').innerText()).replace(/\s/g, ''))?.[1];
   await expect.poll(read, soon).toBeDefined();
   return (await read()) ?? '';
@@ -86,6 +91,11 @@ async function change(walk: Walk): Promise<void> {
   ]);
   await run(walk, command);
   await expect(chip(walk), 'a trial gives way to a command').not.toHaveText(/A copy/, soon);
+}
+
+async function request(walk: Walk): Promise<void> {
+  await run(walk, "curl -sm2 -o /dev/null $(kubectl get svc web -o jsonpath='{..ip}')");
+  await expect(chip(walk), 'a trial gives way to a request').not.toHaveText(/A copy/, soon);
 }
 
 async function toggleNode(walk: Walk): Promise<void> {
@@ -179,6 +189,7 @@ export async function expectTrueScreen(walk: Walk): Promise<void> {
     if ((await podsOfPicture(walk)) === undefined) return;
     const real = await podsOfKubectl(walk);
     expect((await podsOfPicture(walk)) ?? real).toEqual(real);
+    walk.comparisons += 1;
   }).toPass(soon);
   await expect(walk.tab.cluster.locator('.error-message')).toHaveCount(0);
 }

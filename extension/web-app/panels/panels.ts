@@ -61,6 +61,7 @@ export class Panels {
     if (type === appPageType) this.#rememberAppPage(panel);
     panel.onDidDispose(() => {
       this.#open.delete(type);
+      if (type === clusterViewType) this.#forgetLevels();
       this.#closes.fire(type);
     });
     panel.reveal(undefined, typeof place === 'object' && place.preserveFocus === true);
@@ -133,6 +134,11 @@ export class Panels {
       if (JSON.stringify(lasting) !== JSON.stringify(this.#memory.get(VIEW_STATE)))
         void this.#memory.update(VIEW_STATE, lasting);
     };
+  }
+
+  /** As in VS Code, a view that was closed opens at its top level. Its preferences stay. */
+  #forgetLevels(): void {
+    void this.#memory.update(VIEW_STATE, { ...this.#memory.get<object>(VIEW_STATE), levels: [] });
   }
 
   /** The page without which the user could not go on. */

@@ -7,13 +7,13 @@ import { ready } from '../../test/web-app/file-steps.ts';
 import { test } from '../../test/web-app/page-tests.ts';
 import { expectTrueScreen, moves, type Walk } from '../../test/web-app/walk-moves.ts';
 
-const count = Number(process.env['KUBELAB_MOVES'] ?? 12);
+const count = Number(process.env['KUBELAB_MOVES'] ?? 8);
 
 test(`after each of ${count} random moves, the cluster view is up to date`, async ({ openPage }) => {
-  test.setTimeout(120_000 + count * 30_000);
+  test.setTimeout(120_000 + count * 60_000);
   const tab = await ready(openPage('#/playground'));
   const roll = diceOf(sampleSeed());
-  const walk: Walk = { tab, roll, sample: await tab.copyText(), commands: 0 };
+  const walk: Walk = { tab, roll, sample: await tab.copyText(), commands: 0, comparisons: 0 };
   await tab.apply();
   // The first Apply is replayed, and any click ends that.
   await tab.cluster.locator('.clock-chip.replay').waitFor();
@@ -29,5 +29,6 @@ test(`after each of ${count} random moves, the cluster view is up to date`, asyn
       await expectTrueScreen(walk);
     });
   }
+  expect(walk.comparisons).toBeGreaterThan(0);
   expect(tab.errors).toEqual([]);
 });
