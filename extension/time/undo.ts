@@ -8,7 +8,8 @@ export async function undo(app: App): Promise<void> {
   const result = await withReplay(app, 'Undoing', app.lab.call('undo', null));
   if (result === undefined) return;
   if (result.title === undefined) return void showInformation('There is no change to undo.');
-  void showInformation(`Undone: ${result.title}. Your files have not changed.`, 'Redo').then((choice) => {
+  const buttons = result.state.redo === undefined ? [] : ['Redo'];
+  void showInformation(`Undone: ${result.title}. Your files have not changed.`, ...buttons).then((choice) => {
     if (choice !== undefined) void vscode.commands.executeCommand('kubelab.redo');
   });
 }
@@ -16,5 +17,7 @@ export async function undo(app: App): Promise<void> {
 export async function redo(app: App): Promise<void> {
   const result = await withReplay(app, 'Redoing', app.lab.call('redo', null));
   if (result === undefined) return;
-  void showInformation(result.title === undefined ? 'There is nothing to redo.' : `Redone: ${result.title}.`);
+  if (result.redone === undefined) return void showInformation('There is nothing to redo.');
+  const { title, note = '' } = result.redone;
+  void showInformation(`Redone: ${title}. ${note}`.trim());
 }

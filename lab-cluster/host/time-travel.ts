@@ -43,7 +43,7 @@ import { savedFaults } from '../cluster/faults/saved-faults.ts';
 const SLICE_MS = 40;
 
 /** Why the present timeline is left. It is a word in the name of its bookmark. */
-type Cause = 'fork' | 'undo' | 'restore' | 'return' | 'opening' | 'new keys' | 'renewal' | 'new cluster';
+type Cause = 'fork' | 'undo' | 'redo' | 'restore' | 'return' | 'opening' | 'new keys' | 'renewal' | 'new cluster';
 
 export class TimeTravel implements LabFeature {
   readonly #lab: Lab;
@@ -122,10 +122,10 @@ export class TimeTravel implements LabFeature {
     return { isExact, bookmark: await (isExact ? this.rewind(goal, 'fork') : this.restore(goal)) };
   }
 
-  /** With `keepsPresent`, the present timeline gets a bookmark, too. `note` says what did not open. */
+  /** The present timeline gets a bookmark, too. `note` says what did not open. */
   async goTo(
     id: number,
-    { keepsPresent = true } = {},
+    cause: Cause = 'return',
   ): Promise<{ readonly left: BookmarkRow | undefined; readonly note: string | undefined }> {
     this.#started();
     const bookmark = this.bookmarks.get(id);
@@ -147,7 +147,7 @@ export class TimeTravel implements LabFeature {
       note = arrival.note;
       return arrival;
     };
-    const left = await this.travel(build, keepsPresent ? 'return' : undefined);
+    const left = await this.travel(build, cause);
     return { left, note };
   }
 
@@ -389,7 +389,8 @@ export class TimeTravel implements LabFeature {
       recording?.inputs.length === mark.recording?.inputs.length;
     const numbers = this.bookmarks.all.map((each) =>
       Number(
-        /^Before (?:fork|undo|restore|return|opening|new keys|renewal|new cluster) (\d+)$/.exec(each.name)?.[1] ?? 0,
+        /^Before (?:fork|undo|redo|restore|return|opening|new keys|renewal|new cluster) (\d+)$/.exec(each.name)?.[1] ??
+          0,
       ),
     );
     const name = `Before ${cause} ${Math.max(0, ...numbers) + 1}`;

@@ -11,7 +11,7 @@ const WEB = `kubectl create deployment web --image=nginx:1.27; kubectl expose de
 const NAMES = 'kubectl get configmaps -o name | grep -v root-ca | xargs echo';
 
 const undo = async (lab: TypedLab) => (await lab.call('undo', null)).title;
-const redo = async (lab: TypedLab) => (await lab.call('redo', null)).title;
+const redo = async (lab: TypedLab) => (await lab.call('redo', null)).redone?.title;
 const create = (lab: TypedLab, name: string) => lab.type(`sleep 1; kubectl create configmap ${name}; sleep 2`);
 
 /** Each call reloads the window. */
@@ -51,7 +51,7 @@ test.each([
   expect(lab.cluster.objectAt('services/default/web')).toBeDefined();
 });
 
-test('Undo and Redo walk through the changes, and leave no bookmark behind', async () => {
+test('Undo and Redo walk through the changes', async () => {
   const lab = await TypedLab.start();
   create(lab, 'a');
   create(lab, 'b');
@@ -65,7 +65,6 @@ test('Undo and Redo walk through the changes, and leave no bookmark behind', asy
   expect(await redo(lab)).toBe('create ConfigMap b');
   expect(lab.type(NAMES)).toBe('configmap/a configmap/b');
   expect(lab.state?.redo).toBeUndefined();
-  expect(lab.bookmarks).toEqual([]);
 });
 
 test('Redo never takes a newer change back, and a bookmark keeps what was undone', async () => {
@@ -103,4 +102,33 @@ test('a fault that a reload has set again is not taken for a newer change', asyn
   expect(await undo(second)).toBe('create ConfigMap b');
   expect(await undo(second)).toBe('create ConfigMap a');
   expect(second.cluster.faults.active).toHaveLength(1);
+});
+
+test.each([
+  ['kubelab fault backup', /etcd/],
+  [
+    'docker pull nginx:1.27; docker tag nginx:1.27 registry.lab.example/public/a:1; docker push registry.lab.example/public/a:1',
+    /^push /,
+  ],
+  ["kubectl exec deploy/web -- sh -c 'rm /usr/share/nginx/html/index.html; curl -s web'", /web/],
+])('%s is a change of its own', async (command, title) => {
+  const lab = await TypedLab.start();
+  lab.type(WEB);
+  create(lab, 'a');
+  lab.type(command);
+  expect(await undo(lab)).toMatch(title);
+  expect(lab.type(NAMES)).toBe('configmap/a');
+});
+
+test('Redo keeps the timeline that it leaves, and many Undos push out no other bookmark', async () => {
+  const lab = await TypedLab.start({ workers: 1 });
+  const { left } = await lab.call('fork', { timeUs: lab.cluster.nowUs });
+  create(lab, 'a');
+  for (let round = 0; round < 31; round++) {
+    await undo(lab);
+    lab.wait(round + 1);
+    await redo(lab);
+  }
+  expect(lab.bookmarks.filter(({ name }) => name.startsWith('Before redo')).length).toBeGreaterThan(5);
+  expect(lab.bookmarks.map(({ id }) => id)).toContain(left?.id);
 });

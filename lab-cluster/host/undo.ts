@@ -23,6 +23,7 @@ interface Boot {
 
 /** No older restart keeps its bookmark. */
 const MAX_BOOTS = 31;
+const MAX_BOOKMARKS = 10;
 /** By then, the API server has answered a write. */
 const ANSWER_US = 1_000_000;
 
@@ -67,20 +68,24 @@ export class Undo implements LabFeature {
     const change = await this.#time.alone(() => this.#lastChange());
     if (change === undefined) return undefined;
     const earlier = this.#hasNewChange() ? [] : this.#undone;
-    const left = await this.#move(() => this.#time.rewind({ timeUs: change.atUs - 1 }, 'undo'));
-    if (left !== undefined) this.#memos.set('undone', [...earlier, { title: change.title, bookmark: left.id }]);
+    const left = await this.keepingRedo(() => this.#time.rewind({ timeUs: change.atUs - 1 }, 'undo'));
+    if (left === undefined) return change.title;
+    this.#limitBookmarks(left.id);
+    // A lesson forgets the answers that were given after the change, so Redo could not bring them back.
+    if (!this.#isInLesson) this.#memos.set('undone', [...earlier, { title: change.title, bookmark: left.id }]);
     return change.title;
   }
 
-  /** Returns the title of the change, or undefined if there is none. */
-  async redo(): Promise<string | undefined> {
+  /** A bookmark keeps the present, with what has happened since the Undo. `note` says what did not come back. */
+  async redo(): Promise<{ readonly title: string; readonly note: string | undefined } | undefined> {
     const undone = this.#hasNewChange() ? [] : this.#undone;
     const last = undone.at(-1);
     if (last === undefined) return undefined;
-    await this.#move(() => this.#time.goTo(last.bookmark, { keepsPresent: false }));
+    const { left, note } = await this.keepingRedo(() => this.#time.goTo(last.bookmark, 'redo'));
     this.#memos.set('undone', undone.slice(0, -1));
-    if (this.#time.bookmarks.get(last.bookmark).isFork) this.#time.bookmarks.remove(last.bookmark);
-    return last.title;
+    this.#removeBookmark(last.bookmark);
+    if (left !== undefined) this.#limitBookmarks(left.id);
+    return { title: last.title, note };
   }
 
   get #time(): TimeTravel {
@@ -89,6 +94,10 @@ export class Undo implements LabFeature {
 
   get #memos(): Keeper['memos'] {
     return this.#lab.feature(Keeper).memos;
+  }
+
+  get #isInLesson(): boolean {
+    return this.#lab.feature(LessonFeed).running !== undefined;
   }
 
   get #boots(): readonly Boot[] {
@@ -101,12 +110,27 @@ export class Undo implements LabFeature {
     return undone.filter(({ bookmark }) => this.#time.bookmarks.rows.some(({ id }) => id === bookmark));
   }
 
+  /** Otherwise they would push out the bookmarks that keep whole clusters. */
+  #limitBookmarks(added: number): void {
+    const all = [...((this.#memos.get('undo bookmarks') ?? []) as readonly number[]), added];
+    const kept = [...new Set(all)].filter((id) => this.#time.bookmarks.rows.some((row) => row.id === id));
+    for (const id of kept.slice(0, -MAX_BOOKMARKS)) this.#removeBookmark(id);
+    this.#memos.set('undo bookmarks', kept.slice(-MAX_BOOKMARKS));
+  }
+
+  /** One that the user has named stays. */
+  #removeBookmark(id: number): void {
+    const { bookmarks } = this.#time;
+    if (bookmarks.rows.some((row) => row.id === id && row.isFork && row.isRestart !== true)) bookmarks.remove(id);
+  }
+
   #hasNewChange(): boolean {
     const { cluster } = this.#lab;
     return undoableChange(cluster, cluster.inputs.slice(this.#checkedInputs)) !== undefined;
   }
 
-  async #move<Result>(travel: () => Promise<Result>): Promise<Result> {
+  /** Any other move to another timeline ends Redo. */
+  async keepingRedo<Result>(travel: () => Promise<Result>): Promise<Result> {
     this.#isMoving = true;
     try {
       return await travel();
@@ -119,7 +143,8 @@ export class Undo implements LabFeature {
   async #lastChange(): Promise<UndoableChange | undefined> {
     const { cluster, options } = this.#lab;
     const own = undoableChange(cluster, this.#ownInputs(cluster.inputs, options));
-    if (own !== undefined) return own;
+    // A lesson knows where its task begins only in the running timeline.
+    if (own !== undefined || this.#isInLesson) return own;
     const { past } = this.#lab.feature(Keeper);
     for (const restart of past?.restarts ?? []) {
       const recording = past?.readRecording(restart);
@@ -139,8 +164,17 @@ export class Undo implements LabFeature {
   #ownInputs(inputs: readonly LoggedInput[], options: Pick<ClusterOptions, 'resume'>): readonly LoggedInput[] {
     const boot = this.#boots.findLast(({ startUs }) => startUs === startOf(options));
     const firstEvent = this.#lab.feature(LessonFeed).running?.startedAt ?? 0;
-    return inputs.slice(boot?.inputs ?? 0).filter(({ eventCount }) => eventCount >= firstEvent);
+    return inputs
+      .slice(boot?.inputs ?? leadingFaults(inputs, options))
+      .filter(({ eventCount }) => eventCount >= firstEvent);
   }
+}
+
+/** For a timeline whose start an earlier release has not noted. */
+function leadingFaults(inputs: readonly LoggedInput[], { resume }: Pick<ClusterOptions, 'resume'>): number {
+  if (resume === undefined) return 0;
+  const first = inputs.findIndex(({ input }) => !['fault', 'kill', 'machine', 'registry'].includes(input.type));
+  return first < 0 ? inputs.length : first;
 }
 
 function startOf({ resume }: Pick<ClusterOptions, 'resume'>): Micros {

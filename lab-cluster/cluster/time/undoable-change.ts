@@ -25,7 +25,7 @@ const CHANGING_INPUTS: ReadonlySet<Input['type']> = new Set([
   'worker',
 ]);
 /** Undo takes these back too. A lesson leaves them to its reset. */
-const RARE_INPUTS: ReadonlySet<Input['type']> = new Set(['login', 'clock', 'etcd']);
+const RARE_INPUTS: ReadonlySet<Input['type']> = new Set(['login', 'etcd', 'backup']);
 
 /** `own`: the logged inputs that came from the user. */
 export function undoableChange(cluster: Cluster, own: readonly LoggedInput[]): UndoableChange | undefined {
@@ -33,7 +33,8 @@ export function undoableChange(cluster: Cluster, own: readonly LoggedInput[]): U
   const logEndUs = cluster.inputsEndUs ?? Number.POSITIVE_INFINITY;
   const actions = cluster.actions(MAX_ACTIONS).filter(({ startUs }) => instants.has(startUs) || startUs >= logEndUs);
   const atUs = actions.find((action) => hasChanged(cluster, action))?.startUs;
-  if (atUs === undefined) return undefined;
+  const push = own.flatMap(pushIn).at(-1);
+  if (atUs === undefined || (push !== undefined && push.atUs > atUs)) return push;
   // No time passes between the commands to a paused cluster, so they are taken back together.
   const together = actions.filter((action) => action.startUs === atUs && hasChanged(cluster, action));
   const titles = together.map(({ title }) => title);
@@ -41,6 +42,7 @@ export function undoableChange(cluster: Cluster, own: readonly LoggedInput[]): U
 }
 
 export function isUndoable(input: Input): boolean {
+  if (input.type === 'registry') return input.change === 'push';
   return RARE_INPUTS.has(input.type) || (mayChange(input) && !isProbe(input));
 }
 
@@ -52,10 +54,17 @@ export function mayChange(input: Input): boolean {
   return method !== 'GET' && query?.['dryRun'] === undefined && !/reviews$|\/token$/.test(path);
 }
 
-/** `kubectl exec … -- curl`. */
+/** A push reaches no API server, so it is no action. */
+function pushIn({ input, atUs }: LoggedInput): readonly UndoableChange[] {
+  return input.type === 'registry' && input.change === 'push' ? [{ title: `push ${input.name}`, atUs }] : [];
+}
+
+/** `kubectl exec … -- curl`. A script with further commands may change something. */
 function isProbe(input: Input): boolean {
   if (input.type !== 'connect') return false;
-  return isTestCommand([input.request.query?.['command'] ?? []].flat(), { stdinOnce: true });
+  const command = [input.request.query?.['command'] ?? []].flat();
+  const hasFurtherCommands = command[1] === '-c' && /[;&>\n]/.test(command[2] ?? '');
+  return !hasFurtherCommands && isTestCommand(command, { stdinOnce: true });
 }
 
 function hasChanged(cluster: Cluster, { kind, root, startUs, isRefused, isIncidental }: ActionRow): boolean {
