@@ -21,7 +21,7 @@ import { IMAGES, loadImages, saveImages } from './saved-images.ts';
 import { BALANCERS, loadBalancers, saveBalancers } from './saved-balancers.ts';
 import { isSavedLog, loadLogs } from './saved-logs.ts';
 import { loadPods, SAME_PODS } from './saved-pods.ts';
-import { loadRecords, PROCESS_RECORDS } from './saved-records.ts';
+import { loadRecords, PROCESS_RECORDS, STAND_INS_READ } from './saved-records.ts';
 import { INSTALLED_RELEASE, saveMachineReleases, saveRelease } from './saved-release.ts';
 import { isVolumeName, loadVolumes, saveVolumes } from './saved-volumes.ts';
 import type { LostFiles, SavedVolumes } from '../../unix/files/saved-entries.ts';
@@ -114,6 +114,7 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
         BALANCERS,
         SAME_PODS,
         PROCESS_RECORDS,
+        STAND_INS_READ,
       ].includes(name) &&
       !name.startsWith(INSTALLED_RELEASE) &&
       !isSavedLog(name) &&
@@ -126,7 +127,7 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
   loadBalancers(machines, saved.files[BALANCERS]);
   loadPods(machines, saved);
   loadLogs(machines, saved.files);
-  loadRecords(kernel, saved.files[PROCESS_RECORDS]);
+  loadRecords(kernel, saved.files);
   loadBackups(kernel, saved.files);
   loadMembers(machines, saved.etcd, saved.files[ETCD_MEMBERS], saved.timeUs);
 }

@@ -1,6 +1,7 @@
 // Tests that a container rests on the stand-in that its kubelet has read, even when the cluster no longer has it.
 import { expect, test } from 'vitest';
 import { apply, workload } from '../../../testing/fixtures/flow-scenarios.ts';
+import { finishReload, resumed } from '../../../testing/fixtures/reload.ts';
 import { service, startScenario } from '../../../testing/fixtures/request-scenarios.ts';
 
 const STAND_IN = `apiVersion: v1
@@ -37,4 +38,17 @@ test.each([
   const { cluster } = startScenario({ options: { seed: 1, workers: 1 }, setup: lines.join('\n') });
   for (const key of ['pods/default/mounts', 'deployments/default/web', 'services/default/web'])
     expect(cluster.why(key)?.assumed, key).toEqual(assumed);
+});
+
+test('a Job that has ended with a stand-in keeps that assumption in two reloads', () => {
+  const job = `apiVersion: batch/v1
+kind: Job
+metadata: {name: migrate}
+spec:
+  template:
+    spec: {restartPolicy: Never, containers: [{name: c, image: busybox, command: ["true"], envFrom: [{secretRef: {name: login}}]}]}`;
+  const options = { seed: 1, workers: 1 };
+  const { cluster } = startScenario({ options, setup: [apply(STAND_IN, job), 'sleep 20', ...REPLACE].join('\n') });
+  const reloaded = finishReload(resumed(finishReload(resumed(cluster, options)), options));
+  expect(reloaded.why('jobs/default/migrate')?.assumed).toEqual([expect.stringContaining('stand-in for Secret login')]);
 });
