@@ -118,6 +118,8 @@ export type FilmWish =
 export interface RepairedFault {
   /** Absent for a mistake, which has no report. */
   readonly id?: number;
+  /** Those that had the mistake. */
+  readonly objects?: readonly string[];
   readonly text: string;
   /** The action that repaired it. */
   readonly root: SpanId;

@@ -16,9 +16,12 @@ import { ADVICE } from './facts.ts';
 export function withFailingCalls(view: ViewData, caption: Caption): Caption {
   const application = knownApplication(view);
   const failing = application === undefined ? [] : failingCalls(application.diagram, application.traffic);
-  const [worst, ...others] = failing.filter((call) => !isBeforeRepair(view, call));
-  if (worst === undefined)
-    return failing.length === 0 ? caption : { ...caption, caveat: 'The failed calls are from before the repair.' };
+  const repaired = repairedCalls(view);
+  const [worst, ...others] = failing.filter(
+    ({ from, to }) => !repaired.some((call) => call.from === from && call.to === to),
+  );
+  const caveat = [caption.caveat, 'The failed calls are from before the repair.'].filter(Boolean).join(' ');
+  if (worst === undefined) return failing.length === 0 ? caption : { ...caption, caveat };
   const more = others.length === 0 ? '' : ` Calls also failed on ${plural(others.length, 'other link')}.`;
   const failure = failureText(worst, `from **${worst.from.name}** to **${worst.to.name}**`);
   const text = `In the last 60 s, ${failure.replace(/^\w/, (first) => first.toLowerCase())}${more}`;
@@ -27,9 +30,14 @@ export function withFailingCalls(view: ViewData, caption: Caption): Caption {
   return { ...caption, icon: 'warning', tone: 'bad', text, offer };
 }
 
-function isBeforeRepair({ repaired, actions }: ViewData, { lastFailedUs }: FailingCall): boolean {
-  const repair = actions.find(({ root }) => root === repaired?.root);
-  return repair !== undefined && lastFailedUs !== undefined && lastFailedUs < repair.startUs;
+/** The calls that led to a repaired object, and have not failed since. */
+function repairedCalls(view: ViewData): readonly FailingCall[] {
+  const application = knownApplication(view);
+  const repair = view.actions.find(({ root }) => root === view.repaired?.root);
+  if (application === undefined || repair === undefined) return [];
+  return (view.repaired?.objects ?? [])
+    .flatMap((card) => affectedCalls(application.diagram, application.traffic, { card }).all)
+    .filter(({ lastFailedUs }) => lastFailedUs !== undefined && lastFailedUs < repair.startUs);
 }
 
 /** The problem on the card may have nothing to do with the calls that fail. */

@@ -37,8 +37,8 @@ export function rejection(text: string): string {
     );
 }
 
-/** The title of the fact that the card never cuts or leaves out. */
 /** The title of the row that tells how a replayed action has ended. */
 export const OUTCOME = 'In the end';
 
+/** The title of the fact that the card never cuts or leaves out. */
 export const ADVICE = 'To do';

@@ -15,7 +15,9 @@ export async function announceRepairedMistake(app: App, { steps }: Remedy): Prom
   const fields = steps.flatMap(repairedFields);
   const [action] = fields.length === 0 ? [] : await app.lab.call('episodes', { limit: 1 });
   if (action === undefined) return;
-  app.clusterView.state.set({ repaired: { text: 'The mistake is repaired.', root: action.root } });
+  app.clusterView.state.set({
+    repaired: { text: 'The mistake is repaired.', root: action.root, objects: fields.map(({ object }) => object) },
+  });
   for (const field of fields) {
     const stale = await app.appliedFiles.places.fileThatReverts(field).catch(() => undefined);
     if (stale === undefined) continue;
