@@ -8,6 +8,7 @@ import type { App } from '../app.ts';
 import { showFailure } from '../bug-report.ts';
 import { entranceItems } from '../commands/traffic/entrance-target.ts';
 import { firstSample } from '../commands/help/open-sample.ts';
+import { showQuickFix } from './show-quick-fix.ts';
 import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { PagePanel } from '../lessons/page-panel.ts';
 import { prepareApply } from '../project/stand-in-offers.ts';
@@ -32,11 +33,6 @@ const NAME = 'Get Started';
 const RECOVERY_MS = 385_000;
 /** Until a node has booted, and its own pods are ready. */
 const BOOT_MS = 30_000;
-/**
- * A late focus of the clicked page, or VS Code's own search after a move of the cursor, would cancel the list of quick
- * fixes.
- */
-const SETTLE_MS = 400;
 
 const tours = new WeakMap<App, Tour>();
 
@@ -355,15 +351,4 @@ function placedPod({ pods }: Sample): { readonly name: string; readonly node: st
   const [pod] = pods.flatMap(({ metadata: { name }, spec }) => (spec?.nodeName ? [{ name, node: spec.nodeName }] : []));
   if (pod === undefined) throw new Error('The sample has no pod on a node yet.');
   return pod;
-}
-
-async function showQuickFix(sample: Sample): Promise<void> {
-  const editor = await sample.show({ preserveFocus: false });
-  const { error } = sample;
-  if (error === undefined) return;
-  editor.selection = new vscode.Selection(error.start, error.start);
-  editor.revealRange(error, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
-  await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
-  await sample.show({ preserveFocus: false });
-  await vscode.commands.executeCommand('editor.action.quickFix');
 }

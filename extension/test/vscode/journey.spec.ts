@@ -20,7 +20,6 @@ import {
 import { configMapText } from '../manifests.ts';
 import { test, themes } from './fixtures.ts';
 
-const LIST_MS = 30_000;
 const TOUR = ['Get Started*', 'first-app.yaml*', 'Cluster view*'];
 const OWN_FILES = ['first-app.yaml, notes.yaml*', 'Cluster view*'];
 const CAFE = ['Milestone*, first-app.yaml, notes.yaml', 'Dockerfile*', 'Cluster view*', 'Kubelab*'];
@@ -93,8 +92,6 @@ async function takeTour(page: Page, shoot: () => Promise<void>): Promise<void> {
     await page.locator('.monaco-editor .squiggly-error').first().waitFor();
     const fix = page.locator('.action-widget .monaco-list-row').filter({ hasText: 'replicas' }).first();
     await offers(page, 'Show the Quick Fix', shoot);
-    // VS Code drops the list if the underlines change while it opens. The button stays for that case.
-    await fix.waitFor({ timeout: LIST_MS }).catch(() => offers(page, 'Show the Quick Fix', shoot));
     await inSight(fix);
     await shoot();
     // VS Code covers the list until the mouse moves.
