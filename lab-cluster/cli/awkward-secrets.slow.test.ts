@@ -10,7 +10,7 @@ import { sliceOf } from '../testing/slice.ts';
 
 /** No report has this word by chance. */
 const RARE = 'quokka';
-const VALUES = Object.entries({
+const WORDS = Object.entries({
   'one digit': '1',
   'three digits': '123',
   'a word of our own sentences': 'container',
@@ -18,6 +18,9 @@ const VALUES = Object.entries({
   'the name of a Service and a workload': 'web',
   'the name of an image': 'nginx',
   'a port': '80',
+});
+/** Each of these takes another way through a report. */
+const FORMS = Object.entries({
   'several lines': 'first line\nsecond line',
   'characters that XML, JSON and URLs escape': '<a&b>"c\\%20/ü',
   base64: 'aHVudGVy',
@@ -82,7 +85,7 @@ describe('a log line with a value', () => {
   let expected: Promise<readonly string[]> | undefined;
   let expectedAnswers: Promise<string> | undefined;
 
-  test.each(sliceOf('values in reports', VALUES, 5))(
+  test.each([...sliceOf('values in reports', WORDS, 7), ...FORMS])(
     'reads the same in each format of try, try --from and test: %s',
     async (_, value) => {
       const usual = await (expected ??= reportsOf(RARE, PRINTS, COMMANDS));
@@ -91,11 +94,14 @@ describe('a log line with a value', () => {
     },
   );
 
-  test.each(sliceOf('values in answers', VALUES))('reads the same in why and what-if: %s', async (_, value) => {
-    const usual = await (expectedAnswers ??= answersOf(RARE, PRINTS));
-    expect(usual).toContain('ended with exit code 1. The last thing it printed was “rejected ***”');
-    expect(await answersOf(value, PRINTS)).toBe(usual);
-  });
+  test.each([...sliceOf('values in answers', WORDS, 7), ...FORMS])(
+    'reads the same in why and what-if: %s',
+    async (_, value) => {
+      const usual = await (expectedAnswers ??= answersOf(RARE, PRINTS));
+      expect(usual).toContain('ended with exit code 1. The last thing it printed was “rejected ***”');
+      expect(await answersOf(value, PRINTS)).toBe(usual);
+    },
+  );
 });
 
 const SERVER = [flowWorkload('pages'), flowService('pages')].join('\n---\n');

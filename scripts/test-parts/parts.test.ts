@@ -28,7 +28,7 @@ test('the part `repeats` runs whole files of which .ci/run takes a sample', () =
   expect(filesOf(repeats).filter(isSampled)).toHaveLength(argumentsOf('test-parts/unit.mjs', repeats).flat().length);
 });
 
-test('.ci/run always runs all written cases', () => {
+test('.ci/run always runs every file of written cases', () => {
   const files = filesOf(PARTS.filter(({ tier }) => tier === '.ci/run'));
   expect(testFiles([], ['slow']).filter((file) => !files.includes(file))).toEqual([]);
 });

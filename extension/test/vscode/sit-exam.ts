@@ -45,6 +45,7 @@ export async function sitExam(vscode: VscodeWindow, { exam, seed, isWhole }: Exa
     await terminal(page).getByText('~').nth(10).waitFor();
     // VS Code has its own use for most of these keys.
     await page.keyboard.type('i#cut\n#come back');
+    await terminal(page).getByText('#come back').waitFor();
     await page.keyboard.press('Escape');
     await page.keyboard.type('u');
     await terminal(page).getByText('#cut').waitFor({ state: 'hidden' });

@@ -1,5 +1,6 @@
 // Starts the tests of extension/test/suite/, which run inside the extension host.
 import { expect, test as plainTest } from '@playwright/test';
+import { codeServerObstacle } from '../../../../scripts/lib/code-server-install.mjs';
 import { desktopCommand, desktopExecutable } from '../../../../scripts/lib/desktop.mjs';
 import { runInCodeServer, runInDesktop } from '../../../../scripts/lib/host-suite.mjs';
 import { test } from '../fixtures.ts';
@@ -14,8 +15,9 @@ test('the suite in the extension host passes', async ({ browser, isLean }) => {
 
 const command = desktopCommand();
 const executable = command === '' ? '' : desktopExecutable(command);
-// This test needs no server, so it also runs on Windows and macOS.
-if (executable !== '')
+// This test needs no server. On Windows and macOS it is the only one, so there it fails without a desktop VS Code.
+if (executable !== '' || codeServerObstacle() !== '')
   plainTest('the suite passes in the desktop VS Code of this computer', async () => {
+    expect(executable, 'the command `code` was not found').not.toBe('');
     expect((await runInDesktop(executable)).code).toBe(0);
   });

@@ -89,10 +89,7 @@ test('a Service gets a local port when it is opened, and its CodeLens menu and t
   await page.keyboard.press('Escape');
 });
 
-test('Open Shell runs typed commands, and the cluster view shows the path of their requests', async ({
-  vscode,
-  page,
-}) => {
+test('Open Shell runs typed commands, and says how the shell has ended', async ({ vscode, page }) => {
   await runCommand(page, 'Open Shell', 'shop-');
   await untilTerminal(page, '# ');
   await typeInPanel(page, 'curl -s http://shop | head -4\n', 'Welcome to nginx');
@@ -110,7 +107,7 @@ test('Follow Logs shows new lines, and how the container ended', async ({ vscode
   await takeAll(vscode, 'logs');
 });
 
-test('Port Forward opens the browser, and lists the port among the forwarded ones', async ({ vscode, page }) => {
+test('Port Forward shows in the status bar, and lists the port among the forwarded ones', async ({ vscode, page }) => {
   // nginx needs no declared port, so the command asks for one.
   await runCommand(page, 'Port Forward', 'shop-', { prompt: 'Which port does', text: '80' });
   await statusItem(page, /cluster.*shop-/).waitFor();

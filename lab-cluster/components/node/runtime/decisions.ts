@@ -91,7 +91,6 @@ export const containerExited = defineDecision<ExitRecord>({
   }),
 });
 
-/** The command of `attach` is empty. */
 interface SessionEnd {
   readonly exitCode: number;
   /** The user has left the session, so its exit code is no failure. */
@@ -102,6 +101,7 @@ function outcomeOfSession({ exitCode, isLeft }: SessionEnd): 'acted' | 'failed' 
   return exitCode === 0 || isLeft === true ? 'acted' : 'failed';
 }
 
+/** The command of `attach` is empty. */
 export const commandEnded = defineDecision<
   { readonly command: readonly string[] } & (SessionEnd | { readonly startError: string })
 >({
