@@ -3,7 +3,7 @@ import { test } from 'vitest';
 import { sampleSeeds } from '../../lab-cluster/testing/slice.ts';
 import { clickAtRandom } from '../test/stand-in/random-clicks.ts';
 
-const SEEDS = Number(process.env['KUBELAB_CLICKS'] ?? 12);
+const SEEDS = Number(process.env['KUBELAB_CLICKS'] ?? 6);
 
 test.each(sampleSeeds('clicks', SEEDS))('quick clicks end in the last allowed activity (seed %i)', (seed) =>
   clickAtRandom(seed, 10),

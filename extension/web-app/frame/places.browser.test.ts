@@ -53,7 +53,7 @@ test('a lesson and the playground keep their state, and the texts of users stay 
 
   await goTo(tab, 'Exams');
   await tab.home.getByRole('button', { name: 'Start a CKAD mock exam' }).click();
-  await expect(page.getByRole('tab')).toHaveText(['Mock Exam']);
+  await expect(page.getByRole('tab')).toHaveText(['Mock Exam', 'Resources']);
   const exam = page.frameLocator('iframe[data-view="kubelab.exam"]');
   await expect(exam.getByRole('button', { name: 'Start the exam' })).toBeInViewport();
   expect(tab.errors).toEqual([]);
