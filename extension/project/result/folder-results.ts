@@ -7,7 +7,7 @@ import type { FolderResult, ResultAction } from '../../../webview/protocol.ts';
 import { hasPath } from '../../host/places.ts';
 import type { LiveStore } from '../../kube/live-store.ts';
 import type { LabClient } from '../../lab/lab-client.ts';
-import { showError, showWarning } from '../../notifications.ts';
+import { showWarning } from '../../notifications.ts';
 import type { SourceSupport } from '../../sources/source-support.ts';
 import { pathOf } from '../../sources/uris.ts';
 import type { ClusterView } from '../../cluster-panel/cluster-view.ts';
