@@ -157,5 +157,23 @@ function asAllowedClient(probe: EntranceProbe, { parts }: Cluster): EntranceProb
   const { type, loadBalancerSourceRanges = [] } = (probe.object as Service).spec;
   const fromNode = parts.machines.nodes.findLast((node) => parts.kernel.isOn(node))?.name;
   if (fromNode === undefined || (type !== 'ClusterIP' && loadBalancerSourceRanges.length === 0)) return probe;
-  return { ...probe, order: { ...probe.order, fromNode, skipsPolicies: true } };
+  const outsider = nodeBehindPolicy(probe.object as Service, parts);
+  const client = outsider === undefined ? { fromNode, skipsPolicies: true } : { fromNode: outsider };
+  return { ...probe, order: { ...probe.order, ...client } };
+}
+
+/**
+ * If a policy opens the wrong port, no client may call the Service. The node must then run none of its pods, because
+ * policies never block a pod's own node.
+ */
+function nodeBehindPolicy(service: Service, { application, machines, kernel }: Cluster['parts']): string | undefined {
+  const model = application.at();
+  const mistakes = model.around.ofKind('NetworkPolicy').flatMap((policy) => model.mistakesOf(policy));
+  const isClosed = mistakes.some(
+    ({ name, other }) => name === 'policy-opens-other-port' && other !== undefined && keyOf(other) === keyOf(service),
+  );
+  if (!isClosed) return undefined;
+  const owners = workloadsBehind(service, model).map(({ object }) => object.metadata.uid ?? '');
+  const taken = owners.flatMap((uid) => model.around.index(readyPods).get(uid) ?? []).map(({ spec }) => spec.nodeName);
+  return machines.nodes.findLast((node) => kernel.isOn(node) && !taken.includes(node.name))?.name;
 }

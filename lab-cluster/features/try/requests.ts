@@ -25,6 +25,8 @@ import {
   requestOf,
   unexpectedBackend,
 } from '../runner/answers.ts';
+import { policiesFor } from '../../manifests/application/hazards/network/policy-reach.ts';
+import { workloadOf } from '../../manifests/application/workload.ts';
 import { ask } from '../runner/ask.ts';
 import { type EntranceProbe, answersItself, mainProbes, type Probe } from '../runner/probes.ts';
 import type { Answer as Reply } from '../runner/requests.ts';
@@ -162,13 +164,17 @@ function judgeOtherRule(asked: Asked, backend: string, causes: Found[]): Request
 }
 
 /** The cause of a caller that fails on this entrance also explains its request. */
-function causesOnItsWay({ trial, answers, probe: { object } }: Asked, causes: readonly Found[]): readonly Found[] {
+function causesOnItsWay(asked: Asked, causes: readonly Found[]): readonly Found[] {
+  const { trial, answers, reply } = asked;
+  const { object } = asked.probe;
   const failsOnIt = ({ why, ruling }: Ruled): boolean =>
     ruling.state === 'broken' && chainOf(why.cause?.behind).some((cause) => cause.object.uid === object.metadata.uid);
   const callers = answers.filter(failsOnIt).map((each) => each.object);
-  const names = new Set(
-    [...objectsBehind(object, trial.cluster.parts.application.at()), ...callers].map(objectNameOf).map(nameKey),
-  );
+  const model = trial.cluster.parts.application.at();
+  const way = objectsBehind(object, model);
+  const guarded = requestOf(reply).loss?.type === 'policy' ? way.flatMap((each) => workloadOf(each) ?? []) : [];
+  const policies = guarded.flatMap((each) => policiesFor(each, 'Ingress', model.around));
+  const names = new Set([...way, ...callers, ...policies].map(objectNameOf).map(nameKey));
   return causes.filter(
     ({ type, name, objects }) =>
       (type !== 'warning' || ABOUT_REQUESTS.test(name)) && objects.some((each) => names.has(nameKey(each))),

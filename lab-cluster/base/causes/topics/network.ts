@@ -144,6 +144,11 @@ export const networkCauses = {
     origin: 'cluster',
     title: 'The policy is not enforced.',
   },
+  'policy-opens-other-port': {
+    meaning: 'A NetworkPolicy opens a port that its pods do not have, and leaves those of their Service closed.',
+    in: { check: true },
+    title: 'The policy opens another port.',
+  },
   'port-moved': {
     meaning: 'A change moves the port of a workload, so its old and new pods listen on different ones.',
     in: { change: true },

@@ -41,6 +41,7 @@ import { mountedProgram } from './mounts/mounted-program.ts';
 import { readOnlyWrite } from './mounts/read-only-write.ts';
 import { blockedCall, blockedIngress } from './network/blocked-call.ts';
 import { blockedDns } from './network/blocked-dns.ts';
+import { closedPort } from './network/closed-port.ts';
 import { closedUpstream } from './network/closed-upstream.ts';
 import { ignoredPolicy } from './network/ignored-policy.ts';
 import { nodePortRange } from './network/node-port-range.ts';
@@ -133,6 +134,7 @@ export const hazardRules: readonly Rule<Finding>[] = [
   blockedDns,
   ignoredPolicy,
   policyRules,
+  closedPort,
   takenAddress,
   nodePortRange,
   unbindableClaim,

@@ -84,6 +84,13 @@ export function allowsPort({ ports }: PolicyRule, { number, protocol, name }: Po
   );
 }
 
+/** Whether policies isolate the workload, and none of their rules opens the port to any client. */
+export function isPortClosed(workload: Workload, port: Port, around: Surroundings): boolean {
+  const policies = policiesFor(workload, 'Ingress', around);
+  const rules = policies.flatMap((policy) => rulesOf(policy, 'Ingress'));
+  return policies.length > 0 && !rules.some((rule) => allowsPort(rule, port));
+}
+
 export function allowsPeer(
   { peers }: PolicyRule,
   policy: NetworkPolicy,
