@@ -204,3 +204,11 @@ test.each([1, 2, 3])(
     ]);
   },
 );
+
+test('a port that changes from TCP to UDP is an open question', async () => {
+  const { effects, outcome } = await tried(server('api', 'example/api:1', {}, '80, protocol: «TCP|UDP»'));
+  expect([outcome, effects.flatMap(({ answers = [] }) => answers)]).toEqual([
+    'not-judged',
+    ['A request to port 80 of Service api got 200 OK before, and now gets no connection.'],
+  ]);
+});

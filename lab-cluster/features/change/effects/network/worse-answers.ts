@@ -40,7 +40,8 @@ export function withWorseAnswers(
     const isLater = now !== after.get(probe);
     const isCured = !isLater && !isWorse(probe, old, restarted.get(probe) ?? now, observed);
     const meanwhile = isCured ? ' until the pods restart' : '';
-    const result = isLater ? `gets ${outcomeOf(now)} after a restart` : `now gets ${outcomeOf(now)}${meanwhile}`;
+    const outcome = losesTcp(old, now) ? 'no connection' : outcomeOf(now);
+    const result = isLater ? `gets ${outcome} after a restart` : `now gets ${outcome}${meanwhile}`;
     const evidence = `${titleOfProbe(probe)} got ${outcomeOf(old)} before, and ${result}.`;
     const cause = causeOf(probe, old, now, observed);
     const kind = cause.fails ? (isLater ? 'fails-at-restart' : 'fails-now') : 'may-fail';
@@ -73,9 +74,15 @@ function joined(known: Finding, worse: Finding): Finding {
   return { ...known, kind: worse.kind, fails: true, text: known.provenText ?? known.text, answers };
 }
 
-function isWorse(probe: Probe, old: Answer, now: Answer, observed: Observed): boolean {
+export function isWorse(probe: Probe, old: Answer, now: Answer, observed: Observed): boolean {
   const reachesOther = gradeOf(old) !== 'failed' && goesElsewhere(probe, old, now, observed);
-  return reachesOther || GRADES.indexOf(gradeOf(now)) > GRADES.indexOf(gradeOf(old));
+  return reachesOther || losesTcp(old, now) || GRADES.indexOf(gradeOf(now)) > GRADES.indexOf(gradeOf(old));
+}
+
+/** A request takes the protocol of the Service's port, and a datagram needs no answer. Real clients keep theirs. */
+function losesTcp(old: Answer, now: Answer): boolean {
+  const hasConnected = requestOf(old).protocol === undefined && gradeOf(old) !== 'failed';
+  return hasConnected && requestOf(now).protocol === 'udp' && gradeOf(now) === 'good';
 }
 
 function goesElsewhere(probe: Probe, old: Answer, now: Answer, observed: Observed): boolean {
@@ -124,6 +131,11 @@ function causeOf(probe: Probe, old: Answer, now: Asked, observed: Observed): Omi
     const text = `${titleOf(object)} no longer serves ${probe.entrance.label}.${backend && ` Service ${backend} answers there now.`}`;
     const advice = safe('Keep it until its clients have moved');
     return { reason: 'route-removed', object, fields: changed, text, fails: !gainsMaker, advice };
+  }
+  if (losesTcp(old, now)) {
+    const text = `${titleOf(object)} may fail: the port that was for TCP now forwards only UDP.`;
+    const advice = safe('Keep a port with the protocol TCP, unless the program and all its clients use UDP');
+    return { reason: 'worse-answer', object, fields: changed, text, fails: false, advice };
   }
   const failure = failureIn(cluster, now.probe, now);
   if (failure === undefined)
