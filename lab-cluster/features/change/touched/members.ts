@@ -1,5 +1,6 @@
 // Splits one side into the members of environments: what one owner applies, a chart with one values file, or a folder
 // of plain files.
+import { listed } from '../../../base/text/phrases.ts';
 import { isSopsText } from '../../../manifests/application/sops.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import { applicationFolderOf, folderOf } from '../../../manifests/validation/warnings/folders.ts';
@@ -144,13 +145,15 @@ function plainMembers(version: Version, applications: readonly ProjectApplicatio
     const name = version.nameOf(folder);
     const stageOf = ({ path }: { path: string }): number => environmentRank(nameOf(path));
     const chosen = all.filter(({ application }) => application.reason === undefined);
+    const leaders = leadersOf(
+      all.filter((file) => !chosen.includes(file) && stageOf(file) < 0),
+      chosen,
+    );
     const versions = grouped(all, (file) => [
-      chosen.length === 0 || chosen.includes(file) ? '' : stageOf(file) < 0 ? file.path : `${stageOf(file)}`,
+      chosen.length === 0 || chosen.includes(file) ? '' : (leaders.get(file) ?? `${stageOf(file)}`),
     ]);
     return [...versions].map(([option, own]) => {
       const { application, path } = own[0] as (typeof files)[number];
-      const titlesOf = ({ part }: { part: Part }): readonly string[] =>
-        headsOf(part).map((head) => `${head.kind}/${head.name}`);
       const taken = new Set(option === '' ? [] : own.flatMap(titlesOf));
       const shared =
         option === ''
@@ -158,11 +161,41 @@ function plainMembers(version: Version, applications: readonly ProjectApplicatio
           : chosen.filter((file) => stageOf(file) < 0 && !titlesOf(file).some((title) => taken.has(title)));
       const parts = all.filter((file) => own.includes(file) || shared.includes(file)).map(({ part }) => part);
       const leftOut = application.leftOut.filter(({ place }) => parts.some((part) => entryOf(part) === place?.path));
-      const shown = option === '' ? name : version.nameOf(path);
+      const shown =
+        option === ''
+          ? name
+          : listed((option === path ? own : own.slice(0, 1)).map((file) => version.nameOf(file.path)));
       const variants = [...folderVariants(`/${name}`), { choice: `files ${name}`, option: shown }];
       return memberOf(version, { ...application, parts, leftOut }, { name: shown, form: 'plain', variants });
     });
   });
+}
+
+interface PlainFile {
+  readonly part: Part;
+  readonly path: string;
+}
+
+function titlesOf({ part }: PlainFile): readonly string[] {
+  return headsOf(part).map((head) => `${head.kind}/${head.name}`);
+}
+
+/**
+ * For each unused file, the path of the first file of its version. Files that repeat different parts of one chosen
+ * file, such as all-in-one.yaml, are one version.
+ */
+function leadersOf(unused: readonly PlainFile[], chosen: readonly PlainFile[]): ReadonlyMap<PlainFile, string> {
+  const overlap = (left: PlainFile, right: PlainFile): boolean =>
+    titlesOf(left).some((title) => titlesOf(right).includes(title));
+  const teams: { readonly rival: PlainFile | undefined; readonly path: string; readonly files: PlainFile[] }[] = [];
+  for (const file of unused) {
+    const rival = chosen.find((each) => overlap(each, file));
+    const team =
+      rival && teams.find((each) => each.rival === rival && !each.files.some((other) => overlap(other, file)));
+    if (team === undefined) teams.push({ rival, path: file.path, files: [file] });
+    else team.files.push(file);
+  }
+  return new Map(teams.flatMap(({ path, files }) => files.map((file) => [file, path] as const)));
 }
 
 function renderedMembers(version: Version, application: ProjectApplication): readonly Member[] {

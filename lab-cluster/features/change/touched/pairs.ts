@@ -48,6 +48,7 @@ export function pairUp(versions: Both<Version>): Pairing {
   for (const pair of matched(members)) {
     const [first, second] = membersIn(pair) as [Member, Member?];
     if (!membersIn(pair).some(({ application }) => isApplied(application))) continue;
+    if (pair.after === undefined && isMereCopy(first, members)) continue;
     if (second !== undefined && losesSightOfSet(pair)) unknown.push(first);
     else if (second !== undefined)
       pairs.push({
@@ -58,6 +59,18 @@ export function pairUp(versions: Both<Version>): Pairing {
     else if (first.form === 'delivered' || first.form === 'values' || hasChangedFiles(first)) pairs.push(pair);
   }
   return { pairs, unknown };
+}
+
+/**
+ * A further version of plain files that the change ends, but whose objects the chosen files have too. The comparison of
+ * those files says what becomes of each object.
+ */
+function isMereCopy({ form, stage, application, objects }: Member, members: Both<readonly Member[]>): boolean {
+  if (form !== 'plain' || stage >= 0 || application.reason === undefined) return false;
+  const chosen = [...members.before, ...members.after].filter(
+    (each) => each.form === 'plain' && each.application.reason === undefined,
+  );
+  return [...objects].every((object) => chosen.some((each) => each.objects.has(object)));
 }
 
 /**
