@@ -1,7 +1,9 @@
 // Finds the failures and mistakes of the previous version that the new one no longer has.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { autoscalersOf } from '../../../manifests/application/hazards/reading/replicas.ts';
+import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 import type { Reason } from '../change-types.ts';
@@ -37,12 +39,16 @@ export function repairs({ before, after, previous, next, changes, steps }: Obser
     others: affected.map((each) => objectNameOf(each.object)),
   }));
   const told = new Set(roots.flatMap(({ root, affected }) => [root, ...affected].map(({ object }) => idOf(object))));
+  const hasBroken = (object: KubeObject): boolean =>
+    isWell(before.rulings.get(idOf(object))) && !isWell(after.rulings.get(idOf(object)));
   const gone = [...after.rulings].flatMap(([id, { object }]) => {
     const [old, change] = [namesakeIn(previous, object), changes.get(id)];
     if (told.has(id) || old === undefined || change?.step?.type === 'rejected' || change?.step?.type === 'not applied')
       return [];
     // What it conflicts with may stay in the cluster.
     if (change?.fields.length === 0 && steps.some((step) => step.type === 'left behind' || stopsUnit(step))) return [];
+    // A new failure can hide an old mistake: if no pod answers, a Service no longer has only some that don't.
+    if (change?.fields.length === 0 && objectsBehind(object, after.model).some(hasBroken)) return [];
     const remaining = mistakesIn(after, next, object);
     // The rule is silent at the autoscaler's maximum, where each apply still resets the count.
     const stillResets = ({ name }: Mistake): boolean =>

@@ -1,5 +1,6 @@
 // Finds the programs that no longer see their data, although it may still exist.
 import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volume-claim/types.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { standInTexts } from '../../../../api/shared/object/stand-in.ts';
 import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
@@ -10,7 +11,7 @@ import { nameKey, objectNameOf, titleOf } from '../../../../manifests/applicatio
 import { type Workload, workloadOf } from '../../../../manifests/application/workload.ts';
 import { textsAt } from '../../../../manifests/project/needs/survey.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { idOf, isWell, namesakeIn, podsOf, survivesIn, type Version } from '../../watch/snapshot.ts';
+import { idOf, isWell, namesakeIn, podsOf, type Snapshot, survivesIn, type Version } from '../../watch/snapshot.ts';
 import { reclaimPolicyOf, usersOfClaim } from './data-deleted.ts';
 import {
   dataFoldersOf,
@@ -197,9 +198,20 @@ function unusedClaims({ before, after, changes }: Observed): readonly Finding[] 
   return before.model.around.ofKind('PersistentVolumeClaim').flatMap((object): readonly Finding[] => {
     const [user] = usersOfClaim(object, before).filter(({ kind }) => !kind.endsWith('Job'));
     if (user === undefined || !survivesIn(after, object) || usersOfClaim(object, after).length > 0) return [];
-    if (changes.get(idOf(object))?.step?.type === 'left behind') return [];
+    if (changes.get(idOf(object))?.step?.type === 'left behind' || onlyLacksPods(user, object, after)) return [];
     const text = `${titleOf(object)} stays with its data, and no pod mounts it any more.`;
     const at = changes.has(idOf(object)) ? undefined : { object: objectNameOf(user), path: [] };
     return [{ kind: 'left-behind', reason: 'claim-unused', object, text, at, timeUs: after.timeUs }];
   });
+}
+
+/** The workload still asks for the claim, but its new pods haven't come up. */
+function onlyLacksPods(user: KubeObject, claim: KubeObject, { rulings }: Snapshot): boolean {
+  const ruled = rulings.get(idOf(user));
+  if (ruled === undefined || isWell(ruled) || ruled.ruling.state === 'off') return false;
+  const namesClaim = (object: KubeObject): boolean =>
+    workloadOf(object)?.spec.volumes?.some((each) => each.persistentVolumeClaim?.claimName === claim.metadata.name) ===
+    true;
+  // A StatefulSet's own claims are in neither version of its pod template.
+  return namesClaim(ruled.object) || !namesClaim(user);
 }
