@@ -32,13 +32,15 @@ interface Address {
  */
 const SERVERS =
   /(?:^|[\s/])(?:gunicorn|uvicorn|hypercorn|daphne|waitress-serve|flask run|ng serve|vite|next (?:start|dev)|rails s(?:erver)?|artisan serve|runserver)(?:\s|$)/;
+/** These npm packages serve a folder. Many other programs have `serve` as a subcommand. */
+const FILE_SERVER = /^(?:\S*sh -c )?(?:exec )?(?:npx )?(?:\S*\/)?(?:serve|http-server)(?:\s|$)/;
 const BIND_OPTION = /^(?:[\w.-]*[.-])?(?:bind|listen)(?:[._-]?(?:addr|address))?$|^urls$/;
 const BIND_VARIABLE =
   /^(?:(?:HTTP_|SERVER_|APP_)?(?:BIND|LISTEN)(?:_ADDR|_ADDRESS)?|ASPNETCORE_URLS|FLASK_RUN_HOST|UVICORN_HOST)$/;
 const LOOPBACK = /^(?:127\.[\d.]+|localhost|\[::1\])$/;
 
 export function evidentPorts({ line, options, env, assumed, ownsPorts }: Start): EvidentPorts {
-  const isServer = SERVERS.test(line);
+  const isServer = SERVERS.test(line) || FILE_SERVER.test(line);
   const valuesOf = (name: RegExp): readonly string[] => {
     const find = (written: string): string | undefined => (name.test(written.replace(/^-+/, '')) ? written : undefined);
     // Go's programs also accept `-port=80`.
@@ -55,6 +57,7 @@ export function evidentPorts({ line, options, env, assumed, ownsPorts }: Start):
   const given = [
     ...valuesOf(BIND_OPTION).map(addressOf),
     ...(isServer ? valuesOf(/^(?:host|hostname|binding|b|H)$/).map(addressOf) : []),
+    ...(FILE_SERVER.test(line) ? valuesOf(/^l$/).map(addressOf) : []),
     // Django's default host is the loopback address.
     ...ofRunserver.map((text = '8000') => addressOf(/^\d+$/.test(text) ? `127.0.0.1:${text}` : text)),
   ];
@@ -67,7 +70,7 @@ export function evidentPorts({ line, options, env, assumed, ownsPorts }: Start):
   }));
   const named = [...addresses.map((address) => address.port), port].filter((each) => each !== undefined);
   // A server with an evident port may still open others, but not if the pod declares only one.
-  const isReplaced = isServer && named.length > 0 && assumed.length === 1 && ownsPorts && !/[&;\n]/.test(line);
+  const isReplaced = isServer && named.length > 0 && new Set(assumed).size === 1 && ownsPorts && !/[&;\n]/.test(line);
   const ports = [...new Set([...(isReplaced ? [] : assumed), ...(ownsPorts ? named : [])])];
   const isLocal = (each: number): boolean => {
     const own = addresses.filter((address) => address.port === each);
