@@ -128,3 +128,21 @@ test.each([
   const { files = {} } = built(`nginx\nCOPY site.conf /etc/nginx/conf.d/\n${line}`) ?? {};
   expect(Object.keys(files).filter((path) => path.startsWith('/srv'))).toEqual(expected);
 });
+
+test.each([
+  ['node:22-alpine\nRUN npm ci', true],
+  ['node:22-alpine\nRUN npm ci && apk add git', false],
+  ['node:22\nRUN npm ci', false],
+  [`node:22-alpine@sha256:${'a'.repeat(64)}\nRUN npm ci`, true],
+])('FROM %j lacks bash: %s', (text, expected) => {
+  expect(built(`${text}\nCMD ["node", "main.js"]`)?.project?.probablyLacks?.['bash'] !== undefined).toBe(expected);
+});
+
+test.each([
+  ['RUN apk add git', true],
+  ['COPY site.conf /etc/nginx/nginx.conf', false],
+  ['CMD ["/own-server"]', false],
+])('a placeholder for nginx-unprivileged with %j must write to /tmp: %s', (step, expected) => {
+  const { conditions = [] } = built(`nginxinc/nginx-unprivileged:1.27-alpine\nUSER root\n${step}\nUSER 101`) ?? {};
+  expect(conditions.some(({ when }) => when.cannotWrite?.startsWith('/tmp/'))).toBe(expected);
+});

@@ -11,11 +11,13 @@ import { packageScript } from './package-script.ts';
 import { portEvidence } from './port-evidence.ts';
 import { lenientBuild } from './lenient-build.ts';
 import type { ProjectOrder } from './project-order.ts';
-import { placeholderFailure, whatRuns } from './what-runs.ts';
+import { keptConditions, placeholderFailure, whatRuns } from './what-runs.ts';
 
 /** Common bases that set no user. */
 const ROOT_BASES =
   /^(?:scratch$|mcr\.microsoft\.com\/dotnet\/(?!.*(?:chiseled|distroless))|docker\.io\/library\/(?:alpine|amazoncorretto|busybox|caddy|debian|eclipse-temurin|golang|httpd|maven|nginx|node|openjdk|php|python|ruby|rust|tomcat|ubuntu)[:@])/;
+/** Bases that add no bash to Alpine. */
+const ALPINE_BASES = /^docker\.io\/library\/(?:alpine[:@]|(?:golang|httpd|nginx|node|python|ruby):[\w.-]*alpine)/;
 /** Every distribution has them. A rehearsal relies on a preStop hook only if the image is known to have its program. */
 const FOR_HOOKS = ['sh', '/bin/sh', 'sleep', '/bin/sleep'];
 
@@ -36,14 +38,15 @@ export function buildProjectImage(order: ProjectOrder): ImageDefinition | undefi
     runs,
     command,
     ...(lacksEntrypoint(stage) && { lacksEntrypoint: true as const }),
+    ...(lacksBash(stage, order) && { probablyLacks: { bash: 'sh' } }),
     ...(script !== undefined && { script }),
     ...portEvidence(stage, command, order, script),
   };
   if (runs !== 'placeholder') return { ...built, ...userOf(built, stage), project };
-  const failure = placeholderFailure(built, stage, order);
+  const conditions = [placeholderFailure(built, stage, order) ?? [], keptConditions(built, stage, order)].flat();
   return {
     ...unlistedImage(order.repository),
-    ...(failure && { conditions: [failure] }),
+    ...(conditions.length > 0 && { conditions }),
     ...userOf(built, stage),
     // Simplified: every user may write to the working folder.
     ...(built.workingDir !== undefined && { workingDir: built.workingDir, files: { [`${built.workingDir}/`]: '' } }),
@@ -83,4 +86,13 @@ function lackingCommands(stage: Stage, { text }: ProjectOrder): readonly string[
       !text.includes(`bin/${name} `) &&
       !['/bin', '/usr/bin'].some((folder) => mayBeCreated(copied, `${folder}/${name}`)),
   );
+}
+
+/** Any package may depend on bash, and any script may install it. */
+function lacksBash({ recipe }: Stage, { text }: ProjectOrder): boolean {
+  const mayAddIt = /bash|\bapk\b|^(?:RUN|\s).*\.sh\b|^(?:COPY|ADD).* \/(?:usr\/?)?(?:local\/?)?(?:bin\/?)?\s*$/im;
+  // The full name of a base with a digest has no tag, so the line with that digest must supply it.
+  const [repository, digest] = recipe.base.split('@');
+  const tag = digest && text.split(`@${digest}`)[0]?.match(/:[\w.-]+$/)?.[0];
+  return ALPINE_BASES.test(tag ? repository + tag : recipe.base) && !mayAddIt.test(text.replace(/^#.*/gm, ''));
 }

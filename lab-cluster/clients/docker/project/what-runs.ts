@@ -101,6 +101,24 @@ export function placeholderFailure(
   return bytes.ok ? startFailureOf(script.path, bytes.value, script.isExecuted) : undefined;
 }
 
+/**
+ * The start conditions of the base that also hold for a placeholder: the Dockerfile keeps the base's program and its
+ * main configuration, and the program must write to /tmp. No step of a build can make a read-only /tmp writable.
+ */
+export function keptConditions(
+  { files }: ImageDefinition,
+  { recipe, base }: Stage,
+  { use }: ProjectOrder,
+): readonly StartCondition[] {
+  if (use.hasOwnCommand || recipe.history.some(({ instruction }) => /^(?:CMD|ENTRYPOINT)\b/i.test(instruction)))
+    return [];
+  const isChanged = (path: string): boolean =>
+    files[path] !== base.files[path] || recipe.unknowns.places.includes(path);
+  return (base.conditions ?? [])
+    .filter(({ when }) => when.cannotWrite?.startsWith('/tmp/') === true && !when.notMounted.some(isChanged))
+    .map((condition) => ({ ...condition, when: { ...condition.when, entrypoint: 'used' } }));
+}
+
 /** Undefined if a step of the build may have written or changed the file. */
 function startScript(
   { files }: ImageDefinition,

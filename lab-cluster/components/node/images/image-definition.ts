@@ -178,6 +178,8 @@ export interface ProjectImage {
   readonly command: readonly string[];
   /** Neither the Dockerfile nor its base has an ENTRYPOINT, so a pod's `args` replace the whole command. */
   readonly lacksEntrypoint?: true;
+  /** As `lacks`, but judged only by the text of the Dockerfile. Only warnings use it. */
+  readonly probablyLacks?: Readonly<Record<string, string>>;
   /** The script of package.json that `command` runs. Only warnings use it. */
   readonly script?: string;
   /** Those of EXPOSE, or else those that the command or a variable names. */

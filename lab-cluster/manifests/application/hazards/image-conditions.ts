@@ -217,6 +217,7 @@ function* lackingCommands({ lacks = {}, project }: ImageDefinition, placed: Plac
   if (lines.some(mayAddPrograms) || container.volumeMounts?.some(({ mountPath }) => /\/s?bin(?:\/|$)/.test(mountPath)))
     return;
   for (const line of lines) {
+    yield* probablyLackingCommand(project, container, line);
     // A script goes on after a command that is not found, so its last command decides. In `a && b`, the first one does.
     const decisive = line.statements?.[(line.script?.tree.commands.length ?? 1) > 1 ? line.statements.length - 1 : 0];
     if (!line.hasProgram || decisive === undefined || decisive.isGuarded || decisive.isConditional) continue;
@@ -231,4 +232,23 @@ function* lackingCommands({ lacks = {}, project }: ImageDefinition, placed: Plac
       ...causes.commandMissing({ container, project, name, other, line, at }),
     };
   }
+}
+
+/** The simulation cannot show this, because it hasn't run all steps of the Dockerfile. */
+function* probablyLackingCommand(
+  project: ProjectImage | undefined,
+  container: Container,
+  line: CommandLine,
+): Generator<Hazard> {
+  const [first] = line.words;
+  const name = first?.text.replace(/^\/(?:usr\/)?bin\//, '');
+  const other = Object.entries(project?.probablyLacks ?? {}).find(([each]) => each === name)?.[1];
+  if (!line.hasProgram || first === undefined || name === undefined || other === undefined) return;
+  yield {
+    name: 'command-not-in-image',
+    path: first.path,
+    ...effectOf(line),
+    outcome: 'may-fail',
+    ...causes.commandMissing({ container, project, name, other, line, at: first.path }),
+  };
 }

@@ -61,3 +61,12 @@ test.each([
     Number(isWarned),
   );
 });
+
+test.each([
+  ['bash', ['command-not-in-image']],
+  ['sh', []],
+])('an image from Alpine that the pod starts with %s gets the warnings %j', (shell, expected) => {
+  const Dockerfile = 'FROM node:22-alpine\nRUN npm ci\nCMD ["node", "main.js"]';
+  const pod = podManifest('web', `image: "acme/web:1", command: [${shell}, -c, "node main.js"]`);
+  expect(mistakesOf({ Dockerfile }, pod)).toEqual(expected);
+});
