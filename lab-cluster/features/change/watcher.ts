@@ -1,4 +1,5 @@
 // Watches a cluster while a new version is applied over the previous one, and says what that does.
+import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
@@ -20,6 +21,7 @@ import { uninstalledReleases } from './effects/data/uninstalled.ts';
 import { lostDependencies, lostObjects, oldRisks, stoppedUnits } from './effects/failures.ts';
 import { lostReferences } from './effects/lost-references.ts';
 import { changedPages } from './effects/network/changed-pages.ts';
+import { changedPaths } from './effects/network/changed-paths.ts';
 import { lostNetwork } from './effects/network/lost-network.ts';
 import { downtime } from './effects/network/unavailable.ts';
 import { updatedServices } from './effects/network/updated-services.ts';
@@ -44,7 +46,7 @@ import { evidenceOf } from './watch/evidence.ts';
 import { manifestOf, objectChanges } from './watch/object-changes.ts';
 import type { Finding, Observed } from './watch/observed.ts';
 import { effectOf, notJudgedOf } from './watch/reported.ts';
-import { type Answers, askAgain, askPrevious } from './watch/requests.ts';
+import { type Answers, askAgain, askBelow, askPrevious } from './watch/requests.ts';
 import { withoutRepeats } from './watch/repeats.ts';
 import { type Restarted, restartPods } from './watch/restart.ts';
 import { findingsIn, idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './watch/snapshot.ts';
@@ -101,6 +103,7 @@ export class ChangeWatcher {
   readonly #request: WatchRequest;
   readonly #start: Pick<Observed, 'cluster' | 'previous' | 'next' | 'before' | 'asked'>;
   readonly #answers: Answers;
+  readonly #answersBelow: Answers;
   readonly #previousRun: TrialFindings;
   #rebuilt: Observed['rebuilt'] = new Set();
 
@@ -112,7 +115,11 @@ export class ChangeWatcher {
     const before = snapshotOf(cluster, previous, objects);
     this.#previousRun = findingsIn(request.runner, previous, before);
     this.#answers = askPrevious(before, cluster);
-    const hasFailed = [...this.#answers.values()].some((answer) => gradeOf(answer) !== 'good');
+    const isEdited = (route: KubeObject): boolean => !deepEqual(namesakeIn(previous, route), namesakeIn(next, route));
+    this.#answersBelow = askBelow(this.#answers, isEdited, cluster);
+    const hasFailed = [...this.#answers.values(), ...this.#answersBelow.values()].some(
+      (answer) => gradeOf(answer) !== 'good',
+    );
     this.#start = {
       cluster,
       previous,
@@ -146,7 +153,11 @@ export class ChangeWatcher {
     const restarted = await restartPods(observed, this.#request.runner);
     const rounds = { before: this.#answers, after, restarted: restarted.rulings.size === 0 ? after : ask() };
     const ofRules = withoutRepeats([...RULES.flatMap((rule) => rule(observed, restarted)), ...randomValues(observed)]);
-    const findings = [...withWorseAnswers(observed, rounds, ofRules), ...changedPages(observed, rounds)];
+    const findings = [
+      ...withWorseAnswers(observed, rounds, ofRules),
+      ...changedPages(observed, rounds),
+      ...changedPaths(observed, rounds, this.#answersBelow),
+    ];
     return {
       effects: findings.flatMap((each) =>
         each.kind === 'not-judged' ? [] : effectOf(each, each.kind, observed, this.#request),

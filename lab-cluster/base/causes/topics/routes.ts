@@ -79,6 +79,10 @@ export const routeCauses = {
     meaning: 'A server answers with another page after a change that does not edit the page.',
     in: { change: true },
   },
+  'path-changed': {
+    meaning: 'After a change, a route delivers the requests below a path elsewhere, or with another path.',
+    in: { change: true },
+  },
   'path-not-rewritten': {
     meaning: 'A proxy passes on a path with a prefix, and the application has no page there.',
     in: { request: true },

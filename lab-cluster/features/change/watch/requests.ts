@@ -1,6 +1,7 @@
 // Asks the previous version at each entrance and along each known link, and sends the same requests to the new version.
 import type { Service } from '../../../api/core/service/types.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import type { PacketOrder } from '../../../components/network/packet-walk-types.ts';
 import type { Application } from '../../../manifests/application/application.ts';
@@ -47,6 +48,16 @@ export function askPrevious({ rulings, model }: Snapshot, cluster: Cluster): Ans
   ]);
   const sendable = probes.filter((probe) => probe.type === 'call' || laterVisit(probe, model) !== undefined);
   return new Map([...ask(cluster, sendable)].map(([probe, answer]) => [probe, { ...answer, probe }]));
+}
+
+/** Repeats the requests to the edited routes with a longer path, because a rule usually serves more than its own. */
+export function askBelow(earlier: Answers, isEdited: (route: KubeObject) => boolean, cluster: Cluster): Answers {
+  const probes = [...earlier.keys()].flatMap((probe): readonly Probe[] => {
+    if (probe.type === 'call' || probe.object.kind === 'Service' || !isEdited(probe.object)) return [];
+    const path = (probe.order.path ?? '/').replace(/\/?(?=\?|$)/, '/example');
+    return [{ ...probe, order: { ...probe.order, path } }];
+  });
+  return new Map([...ask(cluster, probes)].map(([probe, answer]) => [probe, { ...answer, probe }]));
 }
 
 /**
