@@ -34,6 +34,7 @@ import { brokenFiles } from './effects/pods/broken-files.ts';
 import { lostRights, revokedTokens } from './effects/pods/lost-rights.ts';
 import { oldConfiguration } from './effects/pods/old-configuration.ts';
 import { restrictedPrograms } from './effects/pods/restricted.ts';
+import { uncheckedCode, uncheckedRoutineEdits } from './effects/pods/unchecked-code.ts';
 import { randomValues } from './effects/random-value.ts';
 import { repairs } from './effects/repaired.ts';
 import { alteredObjects } from './effects/writes/altered.ts';
@@ -88,6 +89,7 @@ const RULES: readonly ((observed: Observed, restarted: Restarted) => readonly Fi
   blockedRollouts,
   unusableData,
   restrictedPrograms,
+  uncheckedCode,
   lostReferences,
   lostNetwork,
   removedObjects,
@@ -158,6 +160,7 @@ export class ChangeWatcher {
       ...changedPages(observed, rounds),
       ...changedPaths(observed, rounds, this.#answersBelow),
     ];
+    const evidence = evidenceOf(observed);
     return {
       effects: findings.flatMap((each) =>
         each.kind === 'not-judged' ? [] : effectOf(each, each.kind, observed, this.#request),
@@ -168,7 +171,8 @@ export class ChangeWatcher {
       questions: observed.runs.next.ledger.filter(isQuestion),
       untriedRoutes: untriedRoutesOf(observed, [...after.values()]),
       ...sharedTroubles(observed),
-      ...evidenceOf(observed),
+      ...evidence,
+      assumptions: [...uncheckedRoutineEdits(observed), ...evidence.assumptions],
     };
   }
 

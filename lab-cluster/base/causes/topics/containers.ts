@@ -2,6 +2,10 @@
 import type { CauseEntries } from '../entry.ts';
 
 export const containerCauses = {
+  'code-not-checked': {
+    meaning: 'A change gives an image that kubelab cannot run another command.',
+    in: { change: true },
+  },
   'command-in-one-string': {
     meaning: 'A program and its arguments are one item of a command.',
     in: { check: true },
