@@ -29,6 +29,8 @@ async function tell(
 }
 
 const past = { goal: the.inThePast.goal };
+/** The picture of that instant has arrived. */
+const shownPast = { ...the.inThePast, cursor: the.inThePast.goal };
 const roleTexts = { plain: 'It picks nodes.', port: 'It plans berths.' };
 const mark = (id: number, isHere = true) => ({
   id,
@@ -88,9 +90,13 @@ describe('the cluster', () => {
   test('has its place in time and its bookmarks in the past', async () => {
     const { episode, ...lab } = { ...refusal, lab: withMarks(0) };
     const at = (timeUs: number) =>
-      ({ subject: { kind: 'cluster-past', timeUs }, goal: { at: 'past', timeUs } }) as const;
+      ({
+        subject: { kind: 'cluster-past', timeUs },
+        goal: { at: 'past', timeUs },
+        cursor: { at: 'past', timeUs },
+      }) as const;
     await tell('past', {
-      'without a request': [the.stateWith({ loops: [] }, { ...lab, ...the.inThePast })],
+      'without a request': [the.stateWith({ loops: [] }, { ...lab, ...shownPast })],
       'eight bookmarks': [the.stateWith({}, { lab: withMarks(8), episode, ...at(origin - 1) })],
       'nine bookmarks': [the.stateWith({}, { lab: withMarks(9), episode, ...at(origin - 1) })],
     });
@@ -140,7 +146,7 @@ describe('the cluster', () => {
     const view = await connect(the.smallScene, { answers: { fork: arrived, restore: arrived, goToBookmark: arrived } });
     await inspect(
       view,
-      the.stateWith({}, { lab: withMarks(2), episode: the.scaling, flow: scalingFlow, ...the.inThePast }),
+      the.stateWith({}, { lab: withMarks(2), episode: the.scaling, flow: scalingFlow, ...shownPast }),
     );
     for (const name of ['mark 1', 'Continue from here', 'Restore this revision', 'mark 2']) await click(button(name));
     expect([view.asked(), pictureOf(view.state).step]).toEqual([
