@@ -80,7 +80,8 @@ test('a Service without endpoints fails all requests, and the past keeps its cou
   ]);
   lab.run(3.9);
   const thenUs = lab.cluster.nowUs;
-  const counts = { 'outside → services/web': { total: 20, failed: 20, perSecond: 5.2, failure: 'refused' } };
+  const refused = { total: 20, failed: 20, perSecond: 5.2, failure: 'refused', lastFailedUs: expect.any(Number) };
+  const counts = { 'outside → services/web': refused };
   expect(lab.lines('empty')).toEqual(counts);
   lab.order({ action: 'stop', target });
   lab.run(61);
