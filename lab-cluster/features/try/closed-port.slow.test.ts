@@ -11,3 +11,15 @@ test.each([
   const report = await triedFiles({ 'all.yaml': [web({ spec: 'replicas: 1' }) + policy] });
   expect([report.outcome, JSON.stringify(report.requests).includes('200 OK')]).toEqual([outcome, isAnswered]);
 });
+
+test('a policy for monitoring keeps its port, and the advice is to add a rule', async () => {
+  const rule = '{ports: [{port: 15090}], from: [{namespaceSelector: {matchLabels: {name: monitoring}}}]}';
+  const policy = manifest(
+    'networking.k8s.io/v1 NetworkPolicy',
+    'scrape',
+    `spec: {podSelector: {}, ingress: [${rule}]}`,
+  );
+  const report = JSON.stringify(await triedFiles({ 'all.yaml': [web({ spec: 'replicas: 1' }) + policy] }));
+  expect(report).toContain('add a rule for port 80');
+  expect(report).not.toContain('Write 80');
+});

@@ -132,6 +132,8 @@ test.each([
 test.each([
   ['node:22-alpine\nRUN npm ci', true],
   ['node:22-alpine\nRUN npm ci && apk add git', false],
+  ['node:22-alpine\nRUN ./scripts/install-deps', false],
+  ['node:22-alpine\nRUN make deps', false],
   ['node:22\nRUN npm ci', false],
   [`node:22-alpine@sha256:${'a'.repeat(64)}\nRUN npm ci`, true],
 ])('FROM %j lacks bash: %s', (text, expected) => {

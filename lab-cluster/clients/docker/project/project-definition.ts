@@ -90,7 +90,8 @@ function lackingCommands(stage: Stage, { text }: ProjectOrder): readonly string[
 
 /** Any package may depend on bash, and any script may install it. */
 function lacksBash({ recipe }: Stage, { text }: ProjectOrder): boolean {
-  const mayAddIt = /bash|\bapk\b|^(?:RUN|\s).*\.sh\b|^(?:COPY|ADD).* \/(?:usr\/?)?(?:local\/?)?(?:bin\/?)?\s*$/im;
+  const mayAddIt =
+    /bash|\bapk\b|^(?:RUN|\s).*\b(?:a?sh|make)\b|(?:^RUN|&&|;)\s+[\w.-]*\/|^(?:COPY|ADD).* \/(?:usr\/?)?(?:local\/?)?(?:bin\/?)?\s*$/im;
   // The full name of a base with a digest has no tag, so the line with that digest must supply it.
   const [repository, digest] = recipe.base.split('@');
   const tag = digest && text.split(`@${digest}`)[0]?.match(/:[\w.-]+$/)?.[0];

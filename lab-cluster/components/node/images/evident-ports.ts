@@ -12,6 +12,8 @@ export interface EvidentPorts {
 export interface Start {
   /** The container's whole command line, which names the program. */
   readonly line: string;
+  /** The line lacks the image's own entry point, so its first word may be a subcommand. */
+  readonly lacksProgram?: boolean;
   /** The arguments of the program. */
   readonly options: readonly string[];
   readonly env: readonly { readonly name: string; readonly value: string }[];
@@ -39,8 +41,9 @@ const BIND_VARIABLE =
   /^(?:(?:HTTP_|SERVER_|APP_)?(?:BIND|LISTEN)(?:_ADDR|_ADDRESS)?|ASPNETCORE_URLS|FLASK_RUN_HOST|UVICORN_HOST)$/;
 const LOOPBACK = /^(?:127\.[\d.]+|localhost|\[::1\])$/;
 
-export function evidentPorts({ line, options, env, assumed, ownsPorts }: Start): EvidentPorts {
-  const isServer = SERVERS.test(line) || FILE_SERVER.test(line);
+export function evidentPorts({ line, lacksProgram = false, options, env, assumed, ownsPorts }: Start): EvidentPorts {
+  const isFileServer = !(lacksProgram && line.startsWith('serve')) && FILE_SERVER.test(line);
+  const isServer = SERVERS.test(line) || isFileServer;
   const valuesOf = (name: RegExp): readonly string[] => {
     const find = (written: string): string | undefined => (name.test(written.replace(/^-+/, '')) ? written : undefined);
     // Go's programs also accept `-port=80`.
@@ -57,7 +60,7 @@ export function evidentPorts({ line, options, env, assumed, ownsPorts }: Start):
   const given = [
     ...valuesOf(BIND_OPTION).map(addressOf),
     ...(isServer ? valuesOf(/^(?:host|hostname|binding|b|H)$/).map(addressOf) : []),
-    ...(FILE_SERVER.test(line) ? valuesOf(/^l$/).map(addressOf) : []),
+    ...(isFileServer ? valuesOf(/^l$/).map(addressOf) : []),
     // Django's default host is the loopback address.
     ...ofRunserver.map((text = '8000') => addressOf(/^\d+$/.test(text) ? `127.0.0.1:${text}` : text)),
   ];

@@ -23,6 +23,12 @@ function portsWith(given: Partial<ContainerConfig>): ReturnType<typeof placehold
   return placeholderPorts(unlistedImage('me/shop'), config, config.args);
 }
 
+test('the subcommand `serve` keeps the declared port, and the program `serve` replaces it', () => {
+  const args = ['serve', '--metrics-bind-address', ':9090'];
+  expect(portsWith({ ports: [3000], args }).ports).toEqual([3000, 9090]);
+  expect(portsWith({ ports: [3000], command: ['serve'], args: ['-l', '8080'] }).ports).toEqual([8080]);
+});
+
 test('a probe does not open its own port', () => {
   expect(portsWith({ ports: [8080], probedPorts: [9000] })).toEqual({ ports: [8080], portSource: 'declared' });
 });

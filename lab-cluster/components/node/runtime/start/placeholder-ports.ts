@@ -36,7 +36,8 @@ export function placeholderPorts(
   // A proxy in the same pod may open the number of a loopback port at the pod's address.
   const ownsPorts = hasOwnNetwork || (image.keepsRunning !== undefined && !/127\.0\.0\.1|localhost/.test(line));
   const chosen = choosePorts(image, config);
-  const evident = evidentPorts({ line, options, env, assumed: chosen.ports, ownsPorts });
+  const lacksProgram = command.length === 0;
+  const evident = evidentPorts({ line, lacksProgram, options, env, assumed: chosen.ports, ownsPorts });
   const ports = [...new Set([...evident.ports, ...confirmedProbePorts(image, config)])];
   const hasOnlyNamedPorts = ports.length > 0 && !ports.some((port) => chosen.ports.includes(port));
   return {

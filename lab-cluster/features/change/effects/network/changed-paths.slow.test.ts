@@ -29,3 +29,8 @@ test('a rewrite to another group gives the pod another path', async () => {
     expect.stringContaining('reached the pod as /example before, and now arrives as /cart'),
   ]);
 });
+
+test('a rewrite that no longer drops the path is no question', async () => {
+  const rewrite = 'nginx.ingress.kubernetes.io/rewrite-target: /«|$2»';
+  expect(await questionsAbout('/cart«|/?()(.*)»', 'ImplementationSpecific', rewrite)).toEqual([]);
+});

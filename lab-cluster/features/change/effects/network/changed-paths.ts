@@ -1,10 +1,13 @@
 // Compares where the routes of both versions deliver a request below the path of a rule. Its status says little,
 // because a placeholder answers every path, and a known server only those that it has.
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { RequestEnds } from '../../../../cluster/observe/requests/request-ends.ts';
+import type { Mistake } from '../../../../manifests/application/model-types.ts';
 import { titleOf } from '../../../../manifests/application/object-names.ts';
 import { gradeOf, requestOf } from '../../../runner/answers.ts';
 import type { Answer } from '../../../runner/requests.ts';
+import { mistakesIn } from '../../watch/comparison.ts';
 import { editedFields } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { type Answers, askAgain, type Rounds } from '../../watch/requests.ts';
@@ -30,7 +33,7 @@ export function changedPaths(observed: Observed, { before, after }: Rounds, belo
     const [oldTop, newTop, newBelow] = [own && before.get(own), own && after.get(own), later.get(probe)];
     if (own === undefined || oldTop === undefined || newTop === undefined || newBelow === undefined) continue;
     const isRepaired = gradeOf(oldTop) !== 'good' && gradeOf(newTop) === 'good';
-    if (isRepaired || isWorse(own, oldTop, newTop, observed)) continue;
+    if (isRepaired || keepsPathNow(probe.object, observed) || isWorse(own, oldTop, newTop, observed)) continue;
     const [old, now, top] = [oldBelow, newBelow, newTop].map((each) => deliveryOf(each, observed));
     if (old === undefined || top === undefined || old.rule !== deliveryOf(oldTop, observed)?.rule) continue;
     const difference = differenceOf(old, now, top);
@@ -47,6 +50,13 @@ export function changedPaths(observed: Observed, { before, after }: Rounds, belo
     });
   }
   return [...findings.values()];
+}
+
+/** That is the repair which the warning asks for. */
+function keepsPathNow(route: KubeObject, { before, after, previous, next }: Observed): boolean {
+  const dropsPath = (mistakes: readonly Mistake[]): boolean =>
+    mistakes.some(({ name }) => name === 'rewrite-drops-path');
+  return dropsPath(mistakesIn(before, previous, route)) && !dropsPath(mistakesIn(after, next, route));
 }
 
 /** `top` is what the new version does with a request for the rule's own path. */

@@ -8,6 +8,7 @@ test.each([
   ['another subcommand', '1', 'command: [shop, «serve|start»]', 'not-judged', 'command'],
   ['another path of a probe', '1', probe('/«up|ready»'), 'passed', 'readinessProbe.httpGet.path'],
   ['another option', '1', 'args: [serve, --workers, "«2|4»"]', 'passed', 'args'],
+  ['an option before the script', '1', 'command: [node, «|--no-warnings, »server.js]', 'passed', 'command'],
   ['another subcommand of a new image', '«1|2»', 'command: [shop, «serve|start»]', 'passed', 'command'],
   ['a first probe', '1', `«|${probe('/up')}»`, 'passed', 'readinessProbe.httpGet.path'],
 ])('%s is named as unchecked', async (_, tag, fields, outcome, field) => {

@@ -67,8 +67,12 @@ function uncheckedEdits({ successors, runs, before, after }: Observed): readonly
         // A probe that is gone cannot fail.
         .filter((field) => field.length === 1 || valueAt(container, field) !== undefined);
       if (fields.length === 0) return [];
+      const commands = commandsOf(settingsOf(workload, placed, after.model.around).words);
+      // An option may now stand between its words.
+      const isKept = (program: string): boolean =>
+        commands.some((words) => program.split(' ').every((word) => words.some(({ text }) => text === word)));
       const programs = programsOf(workload, placed, after);
-      const losesProgram = programsOf(old, first, before).some((each) => !programs.includes(each));
+      const losesProgram = programsOf(old, first, before).some((each) => !programs.includes(each) && !isKept(each));
       return [{ workload, placed, fields, isQuestion: losesProgram && first.container.image === container.image }];
     });
   });

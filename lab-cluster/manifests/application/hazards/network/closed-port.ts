@@ -21,12 +21,14 @@ import { isPortClosed, podPortOf, rulesOf, servicesOf, workloadsIn } from './pol
 const MAX_WORKLOADS = 20;
 
 const causes = defineWording({
-  otherPort: (evidence: { service: Service; opened: number; target: number; path: Path }) => {
-    const { service, opened, target, path } = evidence;
+  otherPort: (evidence: { service: Service; opened: number; target: number; path: Path; isMeant: boolean }) => {
+    const { service, opened, target, path, isMeant } = evidence;
     return {
       state: `blocks the connections to ${nameOf(service)}`,
       because: `it opens port ${opened}, but ${nameOf(service)} sends to port ${target} of the pods, and no rule opens that one`,
-      repair: replacement({ path }, target, safe(`Write ${target}`)),
+      repair: isMeant
+        ? safe(`If clients must reach ${nameOf(service)}, add a rule for port ${target}`)
+        : replacement({ path }, target, safe(`Write ${target}`)),
     };
   },
 });
@@ -45,7 +47,7 @@ export const closedPort = defineRule<Finding, NetworkPolicy>({
         const target = targets[0]?.number;
         if (target === undefined || !targets.every((each) => each && isPortClosed(server, each, around))) continue;
         if (hasBlockedClient(service, around)) continue;
-        const words = causes.otherPort({ ...stray, service, target });
+        const words = causes.otherPort({ ...stray, service, target, isMeant: isForMonitoring(object) });
         yield {
           name: 'policy-opens-other-port',
           outcome: 'may-fail',
@@ -59,6 +61,13 @@ export const closedPort = defineRule<Finding, NetworkPolicy>({
     }
   },
 });
+
+/** A policy that lets certain clients into a whole namespace may mean its port, such as that of a sidecar. */
+function isForMonitoring(policy: NetworkPolicy): boolean {
+  const { matchLabels = {}, matchExpressions = [] } = policy.spec.podSelector ?? {};
+  const isForAllPods = Object.keys(matchLabels).length + matchExpressions.length === 0;
+  return isForAllPods && rulesOf(policy, 'Ingress').every(({ peers }) => peers.length > 0);
+}
 
 /** The first port of the policy that none of its pods has. The port of their Service has a warning of its own. */
 function strayPortOf(
