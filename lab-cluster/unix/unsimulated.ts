@@ -16,7 +16,21 @@ export type Unsimulated =
    * A server has read its configuration, and accepts these directives without following them. With `file`, the names
    * are words of that file, which may be secret. Without `names`, it couldn't read the file.
    */
-  | { readonly type: 'directives'; readonly names: readonly string[] | undefined; readonly file?: string };
+  | { readonly type: 'directives'; readonly names: readonly string[] | undefined; readonly file?: string }
+  /** An Ingress controller has read these, by `namespace/name`. It replaces the controller's earlier record. */
+  | { readonly type: 'ingresses'; readonly read: Readonly<Record<string, IngressRecord>> };
+
+/** What a controller leaves out when it serves an Ingress. */
+export interface IngressRecord {
+  /** The `resourceVersion` that it has read. */
+  readonly version: string | undefined;
+  /** The keys of the annotations that it doesn't follow. */
+  readonly annotations: readonly string[];
+  /** This Secret has a password's hash that it can't compute. */
+  readonly uncheckedSecret?: string | undefined;
+  /** The keys of its own ConfigMap that it doesn't follow. */
+  readonly settings?: { readonly configMap: string; readonly keys: readonly string[] } | undefined;
+}
 
 /**
  * Why a placeholder listens where it does. `settings`: its command line or a variable names the port.
@@ -54,6 +68,11 @@ export function keepFact(facts: Unsimulated[], fact: Unsimulated): void {
     else if (fact.listens !== undefined) facts[index] = fact;
     return;
   }
+  if (fact.type === 'ingresses') {
+    const index = facts.findIndex(({ type }) => type === 'ingresses');
+    facts[index < 0 ? facts.length : index] = fact;
+    return;
+  }
   if (fact.type === 'directives') {
     const kept = facts.filter(({ type }) => type === 'directives').map((each) => JSON.stringify(each));
     if (kept.length < MAX_FACTS && !kept.includes(JSON.stringify(fact))) facts.push(fact);
@@ -65,7 +84,7 @@ export function keepFact(facts: Unsimulated[], fact: Unsimulated): void {
 }
 
 export function changesVerdict({ type }: Unsimulated): boolean {
-  return type !== 'options' && type !== 'directives';
+  return type === 'placeholder' || type === 'feature';
 }
 
 export function skippedOptionsFact(program: string, names: readonly string[]): Unsimulated {

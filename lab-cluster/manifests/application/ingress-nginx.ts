@@ -1,7 +1,6 @@
 // Says whether ingress-nginx serves an Ingress, and with which settings.
 import { INGRESS_NGINX } from '../../api/networking/ingress/controllers.ts';
 import type { Ingress } from '../../api/networking/ingress/types.ts';
-import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import { PREFIX } from '../../unix/servers/ingress/rules/annotations.ts';
 import { type Settings, settingsOf } from '../../unix/servers/ingress/rules/settings.ts';
@@ -14,7 +13,6 @@ export interface NginxController {
   /** Its workload is among the objects. Otherwise the settings are the defaults of the newest release. */
   readonly isPresent: boolean;
   readonly hasWebhook: boolean;
-  readonly configMap?: KubeObject | undefined;
 }
 
 const USUAL: NginxController = { settings: settingsOf({}), isPresent: false, hasWebhook: false };
@@ -41,7 +39,7 @@ function presentControllers(around: Surroundings): ReadonlyMap<string, NginxCont
       const data = configMap && Object.fromEntries(dataOf(configMap));
       const settings = settingsOf({ release: /:v?(\d+\.\d+(?:\.\d+)?)/.exec(image)?.[1], argv, data });
       const hasWebhook = argv.some((word) => word.startsWith('--validating-webhook='));
-      controllers.set(controllerClass, { settings, isPresent: true, hasWebhook, configMap });
+      controllers.set(controllerClass, { settings, isPresent: true, hasWebhook });
     }
   }
   return controllers;

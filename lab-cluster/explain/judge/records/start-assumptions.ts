@@ -1,6 +1,7 @@
-// Collects what the start of an object has rested on. Records come first: the model's expectation about an image counts
-// only for a container that hasn't run.
+// Collects what the start of an object has rested on. Records come first: what the model expects counts only for a
+// container that hasn't run, or an Ingress that no controller has read.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
+import type { Ingress } from '../../../api/networking/ingress/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { servicesBehind, workloadsBehind } from '../../../manifests/application/assumptions/assumed-backends.ts';
@@ -10,13 +11,15 @@ import { workloadOf } from '../../../manifests/application/workload.ts';
 import { withDistinctKind } from '../../view-model/namesake.ts';
 import type { WhySource } from '../question.ts';
 import { type ContainerRun, imageAssumptionOf, settingAssumptionsOf } from './containers.ts';
+import { ingressAssumptions } from './ingresses.ts';
 import { latestRunsOf } from './latest-runs.ts';
 import { standInAssumptions } from './stand-ins.ts';
 
 /** A Service or a route has those of the workloads behind it. */
 export function startAssumptionsOf(object: KubeObject, source: WhySource): readonly Assumption[] {
   const application = source.application();
-  const others = application.assumptionsOf(object).filter(({ about }) => about !== 'image');
+  const expected = application.assumptionsOf(object).filter(({ about }) => about !== 'image');
+  const others = object.kind === 'Ingress' ? ingressAssumptions(object as Ingress, expected, source) : expected;
   const ofWorkloads = workloadsOf(withDistinctKind(object), source).flatMap((workload) => [
     ...ofWorkload(workload, source),
   ]);

@@ -1,11 +1,11 @@
-// Lists the rules for what no run can record: a controller that doesn't exist, or a container that hasn't started yet.
-// Whatever happens in a run is recorded there, and `explain/judge/records/` reads it.
+// Lists the rules for what no run can record: a controller that doesn't exist, or a file that nothing has run or
+// read yet. Whatever happens in a run is recorded there, and `explain/judge/records/` reads it.
 import type { Assumption } from '../model-types.ts';
 import type { Rule } from '../rule.ts';
 import { assumedBackends } from './assumed-backends.ts';
+import { expectedAnnotations } from './expected-annotations.ts';
 import { expectedImages } from './expected-images.ts';
 import { ignoredAnnotations } from './ignored-annotations.ts';
-import { ingressAnnotations } from './ingress-annotations.ts';
 import { missingSigner } from './missing-signer.ts';
 import { unsimulatedController } from './unsimulated-controller.ts';
 import { unsimulatedOperator } from './unsimulated-operator.ts';
@@ -17,5 +17,5 @@ export const assumptionRules: readonly Rule<Assumption>[] = [
   unsimulatedController,
   ignoredAnnotations,
   assumedBackends,
-  ingressAnnotations,
+  expectedAnnotations,
 ];

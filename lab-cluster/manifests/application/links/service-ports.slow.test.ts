@@ -128,6 +128,15 @@ test('a web server does not answer UDP', () => {
   ]);
 });
 
+test.each([
+  ['{port: 80, protocol: UDP}', '{containerPort: 80}', ['wrong-protocol may-fail']],
+  ['{port: 80, protocol: UDP}', '{containerPort: 80, protocol: UDP}', []],
+  ['{name: a, port: 53, protocol: UDP}, {name: b, port: 53}', '{containerPort: 53}', []],
+])('a Service with %s, in front of an unknown image with %s', (ports, declared, mistakes) => {
+  const lines = brokenLines([service('web', ports), workload('web', `${OWN}, ports: [${declared}]`)]);
+  expect(lines.map((line) => line.split(' ', 2).join(' '))).toEqual(mistakes);
+});
+
 test('the port of a headless Service may be a placeholder', () => {
   const headless = service('web', '{port: 1234}', 'clusterIP: None, selector: {app: web}');
   expect(linkLines([headless, workload('web')]).at(-1)).toBe('unknown: its pods do not declare port 1234');

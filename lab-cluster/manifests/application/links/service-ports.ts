@@ -38,7 +38,7 @@ interface Reply {
   readonly owner: KubeObject;
   /** Absent: no container port has the name. */
   readonly number?: number;
-  readonly answer: PortAnswer | { readonly is: 'unnamed' | 'otherProtocol' };
+  readonly answer: PortAnswer | { readonly is: 'unnamed' } | { readonly is: 'otherProtocol'; readonly isSure: boolean };
 }
 
 /** Simplified: of a Service with more sorts of pods, only the first are checked. */
@@ -55,15 +55,21 @@ const causes = defineWording({
     need,
     other,
     path,
+    isSure,
   }: {
     protocol: Protocol;
     need: Need;
     other: Protocol;
     path: Path;
+    isSure: boolean;
   }) => ({
     state: 'reaches no server',
     because: `it sends ${protocol} to port ${need.part}, but that port of its pods is for ${other}`,
-    repair: replacement({ path }, other, safe(`Set protocol to ${other}`)),
+    repair: replacement(
+      { path },
+      other,
+      safe(`Set protocol to ${other}${isSure ? '' : `, or declare the container's port for ${protocol}`}`),
+    ),
     note: rows(['Service', protocol], ['Pods', [other]]),
   }),
   loopbackOnly: (evidence: {
@@ -181,7 +187,7 @@ export const servicePorts = defineRule<Link, Service>({
     const { owners, samples } = selectionOf(service.metadata.namespace, { matchLabels }, around);
     if (samples.length === 0) return [];
     const replies = ports.map((port) =>
-      samples.slice(0, MAX_SAMPLES).map((workload) => replyOf(workload, port, around)),
+      samples.slice(0, MAX_SAMPLES).map((workload) => replyOf(workload, port, ports, around)),
     );
     const hasWorkingPort = replies.some((all) => all.some(isServed));
     return ports.map((port, index) => {
@@ -238,7 +244,7 @@ function isForExtraPort(
   const ports = portsOf(around.named<Service>({ kind: 'Service', namespace, name: main }));
   return replies.some(
     ({ workload, owner }) =>
-      owner.metadata.name !== name && ports.some((port) => isServed(replyOf(workload, port, around))),
+      owner.metadata.name !== name && ports.some((port) => isServed(replyOf(workload, port, ports, around))),
   );
 }
 
@@ -254,24 +260,30 @@ function declaredBy(workload: Workload): readonly ContainerPort[] {
   return runningContainers(workload).flatMap(({ container }) => container.ports ?? []);
 }
 
-function replyOf(workload: Workload, port: ServicePort, around: Surroundings): Reply {
-  const [target, protocol = 'TCP'] = [targetOf(port), port.protocol];
+/** `siblings`: all ports of the Service. */
+function replyOf(workload: Workload, port: ServicePort, siblings: readonly ServicePort[], around: Surroundings): Reply {
+  const target = targetOf(port);
+  const { protocol = 'TCP' } = port;
   const base = { workload, owner: around.topOwner(workload.object) };
   const declared = declaredBy(workload).filter(
     ({ name, containerPort }) => target === name || target === containerPort,
   );
   const fitting = declared.find((each) => (each.protocol ?? 'TCP') === protocol);
   const number = typeof target === 'number' ? target : fitting?.containerPort;
-  if (number === undefined) return { ...base, answer: { is: declared.length > 0 ? 'otherProtocol' : 'unnamed' } };
+  if (number === undefined)
+    return { ...base, answer: declared.length > 0 ? { is: 'otherProtocol', isSure: true } : { is: 'unnamed' } };
   const answer = answerAt(workload, number, around);
   if (protocol === 'TCP' && (answer.is === 'open' || fitting !== undefined || declared.length === 0))
     return { ...base, number, answer };
   if (fitting !== undefined) return { ...base, number, answer: { is: 'declared' } };
   if (protocol === 'UDP' && mayServeUdp(workload, number, around))
     return { ...base, number, answer: { is: 'declared' } };
-  // TCP is the default, so it says little about an unknown program.
-  if (protocol === 'TCP' || answer.is === 'open') return { ...base, number, answer: { is: 'otherProtocol' } };
-  return { ...base, number, answer: { is: answer.is === 'declared' ? 'declared' : 'undeclared' } };
+  if (protocol === 'TCP') return { ...base, number, answer: { is: 'otherProtocol', isSure: false } };
+  if (answer.is === 'open') return { ...base, number, answer: { is: 'otherProtocol', isSure: true } };
+  if (answer.is !== 'declared') return { ...base, number, answer: { is: 'undeclared' } };
+  // A program that serves both protocols often declares its port only once.
+  const isForBoth = siblings.some((each) => targetOf(each) === target && (each.protocol ?? 'TCP') === 'TCP');
+  return { ...base, number, answer: isForBoth ? { is: 'declared' } : { is: 'otherProtocol', isSure: false } };
 }
 
 /** DNS and HTTP/3 use one number for both protocols, and a configuration file can ask for UDP. */
@@ -283,13 +295,13 @@ function mayServeUdp(workload: Workload, port: number, around: Surroundings): bo
   return port === 53 || port === 443 || files.some(({ text }) => /\b(?:udp|quic)\b/.test(text));
 }
 
-function protocolFault(need: Need, port: ServicePort, workload: Workload, number: number | undefined): Fault {
+function protocolFault(need: Need, port: ServicePort, workload: Workload, isSure: boolean): Fault {
   const { protocol = 'TCP' } = port;
   const other =
     protocol === 'TCP' ? (declaredBy(workload).find((each) => each.protocol !== 'TCP')?.protocol ?? 'UDP') : 'TCP';
   const path = [...need.path.slice(0, -1), 'protocol'];
-  const outcome = number === undefined || protocol !== 'TCP' ? 'fails' : 'may-fail';
-  return { name: 'wrong-protocol', outcome, path, ...causes.wrongProtocol({ protocol, need, other, path }) };
+  const outcome = isSure ? 'fails' : 'may-fail';
+  return { name: 'wrong-protocol', outcome, path, ...causes.wrongProtocol({ protocol, need, other, path, isSure }) };
 }
 
 function faultOf(
@@ -299,7 +311,7 @@ function faultOf(
   around: Surroundings,
 ): Fault | undefined {
   if (answer.is === 'unnamed') return unnamedFault(need, port, workload, around);
-  if (answer.is === 'otherProtocol') return protocolFault(need, port, workload, number);
+  if (answer.is === 'otherProtocol') return protocolFault(need, port, workload, answer.isSure);
   if (answer.is === 'loopback') {
     const { address, isSure, lacks, setting } = answer.loopback;
     const { name } = answer.placed.container;

@@ -23,6 +23,7 @@ import { corsHeaders } from './cors.ts';
 import { errorPage } from './error-page.ts';
 import { type IngressObject, type IngressState, keyOf } from './objects.ts';
 import { denialOf, ownAnswer, type Visit } from './own-answers.ts';
+import { recordOf } from './records.ts';
 import { findRoute, type Route } from './routes.ts';
 import { type Annotations, annotationOf } from './rules/annotations.ts';
 import { type ControllerOptions, emptyState, endpointsOf, readIngresses, readState } from './state.ts';
@@ -227,6 +228,8 @@ class Controller {
     if (state === undefined) return;
     this.#readAtUs = clock.nowUs;
     this.#state = state;
+    const read = Object.fromEntries(state.ingresses.map((ingress) => [keyOf(ingress), recordOf(state, ingress)]));
+    process.record({ type: 'ingresses', read });
     const denials = state.ingresses.flatMap((ingress) => {
       const denial = denialOf(state, ingress);
       return denial === undefined

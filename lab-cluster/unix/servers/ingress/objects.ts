@@ -1,5 +1,6 @@
 // The fields of API objects that an ingress controller reads.
 import type { Certificate } from '../../sockets/certificate.ts';
+import type { IngressRecord } from '../../unsimulated.ts';
 import type { Settings } from './rules/settings.ts';
 
 interface Meta {
@@ -84,6 +85,7 @@ export interface OwnIngresses {
   readonly ingresses: readonly IngressObject[];
   /** Why the controller ignores the others, and keys of its ConfigMap. */
   readonly refusals: readonly string[];
+  readonly unreadSettings?: IngressRecord['settings'];
 }
 
 /** Everything that decides where the requests to ingress-nginx go. */

@@ -55,15 +55,16 @@ export function* readIngresses(
   const data = chosen.length > 0 || ownsCandidate ? yield* readConfigMap(api, options) : undefined;
   const settings = settingsOf({ ...options, data });
   const ingresses: IngressObject[] = [];
-  const refusals = Object.keys(data ?? {}).flatMap((key) =>
-    simulatedKeys.has(key) ? [] : `ignoring ${key} of the ConfigMap: ${limitText('this setting')}`,
-  );
+  const keys = Object.keys(data ?? {}).filter((key) => !simulatedKeys.has(key));
+  const refusals = keys.map((key) => `ignoring ${key} of the ConfigMap: ${limitText('this setting')}`);
   for (const ingress of chosen) {
     const refusal = annotationRefusal(ingress.metadata.annotations, settings);
     if (refusal !== undefined) refusals.push(`ignoring ingress ${keyOf(ingress)}: ${refusal}`);
     else ingresses.push(ingress);
   }
-  return { settings, ingresses, refusals, ownsCandidate };
+  const [, configMap = ''] = options.configMap?.split('/') ?? [];
+  const unreadSettings = keys.length === 0 ? undefined : { configMap, keys };
+  return { settings, ingresses, refusals, unreadSettings, ownsCandidate };
 }
 
 function* readConfigMap(api: ApiClient, { configMap = '' }: ControllerOptions): Task<Installation['data']> {

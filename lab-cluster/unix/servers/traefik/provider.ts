@@ -5,6 +5,7 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../bytes.ts';
 import type { Process } from '../../program.ts';
 import type { Certificate } from '../../sockets/certificate.ts';
+import type { IngressRecord } from '../../unsimulated.ts';
 import { ApiClient } from '../ingress/api-client.ts';
 import { backendsOf, list, SERVICE_LABEL } from '../ingress/backends.ts';
 import {
@@ -20,6 +21,7 @@ import { writeAddresses } from '../ingress/status.ts';
 import { logError, skipMessage } from './log.ts';
 import { publishedAddresses } from './published.ts';
 import { type Router, routersOf } from './routers.ts';
+import { unfollowedByTraefik } from './rules/annotations.ts';
 import { isOfOwnClass } from './rules/classes.ts';
 import type { IngressOptions } from './rules/options.ts';
 
@@ -95,6 +97,8 @@ export class IngressProvider {
     this.#ingresses = ingresses;
     this.routers = routersOf(ingresses, this.#backends, this.#options);
     this.#readAtUs = clock.nowUs;
+    const read = Object.fromEntries(ingresses.map((ingress) => [keyOf(ingress), recordOf(ingress)]));
+    process.record({ type: 'ingresses', read });
     if (ingresses.some(({ metadata }) => !known.has(metadata.uid))) yield* this.#publish();
     const absent = ingresses.flatMap(secretsOf).filter((key) => !this.#backends.secrets.has(key));
     const ofTls = absent.map((key) => `Error configuring TLS error="secret ${key} does not exist"`);
@@ -165,6 +169,10 @@ export class IngressProvider {
     this.#logged = new Set(errors);
     for (const error of this.#logged) if (!before.has(error)) yield* logError(process, error);
   }
+}
+
+function recordOf({ metadata }: IngressObject): IngressRecord {
+  return { version: metadata.resourceVersion, annotations: unfollowedByTraefik(metadata.annotations) };
 }
 
 function secretsOf({ metadata, spec }: IngressObject): readonly string[] {

@@ -1,4 +1,5 @@
 // What the annotations of an Ingress or a Service tell Traefik. Models pkg/provider/kubernetes/ingress/annotations.go.
+import { PREFIX as NGINX_PREFIX } from '../../ingress/rules/annotations.ts';
 import { type EntryPoint, itemsOf } from './options.ts';
 
 export const PREFIX = 'traefik.ingress.kubernetes.io/';
@@ -88,6 +89,17 @@ export function impossibleMiddleware(
 
 export function isSimulated(key: string): boolean {
   return key.startsWith(PREFIX) && SIMULATED.test(key.slice(PREFIX.length).toLowerCase());
+}
+
+/**
+ * The keys that the simulated Traefik doesn't follow. The real one also ignores those for ingress-nginx, and both stop
+ * at an invalid one.
+ */
+export function unfollowedByTraefik(annotations: Annotations = {}): readonly string[] {
+  const invalid = invalidAnnotation('router', annotations);
+  return Object.keys(annotations).filter(
+    (key) => !key.startsWith(NGINX_PREFIX) && !isSimulated(key) && key !== invalid,
+  );
 }
 
 /** The entry points at which the routers of an Ingress receive requests. */
