@@ -6,7 +6,15 @@ const probe = (path: string): string => `readinessProbe: {httpGet: {path: ${path
 
 test.each([
   ['another subcommand', '1', 'command: [shop, «serve|start»]', 'not-judged', 'command'],
-  ['another path of a probe', '1', probe('/«up|ready»'), 'passed', 'readinessProbe.httpGet.path'],
+  ['another path of a probe', '1', probe('/«up|ready»'), 'not-judged', 'readinessProbe.httpGet.path'],
+  ['another path of a new image', '«1|2»', probe('/«up|ready»'), 'passed', 'readinessProbe.httpGet.path'],
+  [
+    'the path of another probe',
+    '1',
+    `${probe('/«up|live»')}, livenessProbe: {httpGet: {path: /live, port: 80}}`,
+    'passed',
+    'readinessProbe.httpGet.path',
+  ],
   ['another option', '1', 'args: [serve, --workers, "«2|4»"]', 'passed', 'args'],
   ['an option before the script', '1', 'command: [node, «|--no-warnings, »server.js]', 'passed', 'command'],
   ['another subcommand of a new image', '«1|2»', 'command: [shop, «serve|start»]', 'passed', 'command'],

@@ -18,7 +18,7 @@ interface UncheckedEdit {
   readonly placed: PlacedContainer;
   /** In the container. */
   readonly fields: readonly Path[];
-  /** The same image must now run something else. Other options, other probes and a new image are routine. */
+  /** The same image must now run or serve something else. Other options, a first probe and a new image are routine. */
   readonly isQuestion: boolean;
 }
 
@@ -73,8 +73,19 @@ function uncheckedEdits({ successors, runs, before, after }: Observed): readonly
         commands.some((words) => program.split(' ').every((word) => words.some(({ text }) => text === word)));
       const programs = programsOf(workload, placed, after);
       const losesProgram = programsOf(old, first, before).some((each) => !programs.includes(each) && !isKept(each));
-      return [{ workload, placed, fields, isQuestion: losesProgram && first.container.image === container.image }];
+      const isSameImage = first.container.image === container.image;
+      const isQuestion = isSameImage && (losesProgram || probesOtherPath(first.container, container));
+      return [{ workload, placed, fields, isQuestion }];
     });
+  });
+}
+
+/** Whether a probe has moved to a path that no probe had before. */
+function probesOtherPath(old: Container, next: Container): boolean {
+  const known = PROBE_PATHS.map((field) => valueAt(old, field));
+  return PROBE_PATHS.some((field) => {
+    const path = valueAt(next, field);
+    return valueAt(old, field) !== undefined && path !== undefined && !known.includes(path);
   });
 }
 
