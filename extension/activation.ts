@@ -7,7 +7,7 @@ import { Activities } from './activity/activities.ts';
 import { isMockExam } from './activity/activity.ts';
 import { watchCluster } from './activity/recovery.ts';
 import type { App } from './app.ts';
-import type { Command } from './commands/command.ts';
+import type { RegisteredCommand } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
 import { DebugSupport } from './debug/debug-support.ts';
 import { ApplicationWarnings } from './editor/application-warnings.ts';
@@ -173,7 +173,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
 
 export function registerCommands<Services extends App>(
   app: Services,
-  all: readonly Command<Services>[],
+  all: readonly RegisteredCommand<Services>[],
 ): readonly vscode.Disposable[] {
   app.commands.push(...all);
   return all.map((command) =>
@@ -232,7 +232,7 @@ function createCoreServices(extension: vscode.ExtensionContext, app: () => App, 
 }
 
 function explorerOf(app: App) {
-  const { lab, namespaces, store, clusterView, secrecy, addresses, verdicts } = app;
+  const { lab, namespaces, store, clusterView, addresses, verdicts } = app;
   const notes = new KindNotes(lab);
   const memory = app.extension.workspaceState;
   return createExplorer({
@@ -240,7 +240,6 @@ function explorerOf(app: App) {
     namespaces,
     store,
     picture: clusterView.shown,
-    secrecy,
     notes,
     addresses,
     verdicts,
@@ -298,13 +297,15 @@ function connectStore(lab: LabClient, store: LiveStore, mapper: RestMapper): rea
 /** Shows the error of a command in a message. */
 async function runCommand<Services extends App>(
   app: Services,
-  command: Command<Services>,
+  command: RegisteredCommand<Services>,
   args: readonly unknown[],
 ): Promise<void> {
   if (command.isForExams !== true && isMockExam(app.activities.current)) {
     const offer = showInformation(`“${command.title}” is not available during a mock exam.`, 'Show the Exam');
     return void offer.then((choice) => choice && vscode.commands.executeCommand('kubelab.startExam'));
   }
+  const refusal = app.secrecy.whyRefused(command);
+  if (refusal !== undefined) return void showInformation(refusal);
   try {
     if (args.length === 0 && needsCluster(command) && !(await offerCluster(app, command.title))) return;
     await command.run(app, ...args);

@@ -50,7 +50,7 @@ class AppPanel {
   #starts = 0;
 
   constructor(app: App, entrance: Entrance) {
-    const { extension, lab, clusterView, secrecy } = app;
+    const { extension, lab, clusterView } = app;
     this.#app = app;
     this.#entrance = entrance;
     this.#panel = new PagePanel(extension.extensionUri, {
@@ -66,7 +66,6 @@ class AppPanel {
     extension.subscriptions.push(
       this.#panel,
       lab.onState(() => this.#postSurroundings()),
-      secrecy.onChange(() => this.#postSurroundings()),
       // The tab would cover the picture or the file that the task speaks of.
       clusterView.onOtherTask(() => this.#panel.dispose()),
       // A mock exam allows no such help.
@@ -91,11 +90,10 @@ class AppPanel {
 
   #postSurroundings(): void {
     if (!this.#panel.hasLoaded) return;
-    const { lab, secrecy, activities } = this.#app;
+    const { lab, activities } = this.#app;
     const activity = lab.state?.paused === true ? 'paused' : 'running';
     const surroundings: Surroundings = {
       cluster: lab.isRunning ? activity : 'stopped',
-      hidesCauses: secrecy.hidesCauses,
       hasRealBrowser: host.hasPorts && vscode.workspace.isTrusted && lab.isRunning && lab.state?.isIsolated !== true,
       ...(shelfOf(activities.current) === 'project-cluster' && { isProject: true }),
     };

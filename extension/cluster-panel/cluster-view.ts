@@ -13,7 +13,6 @@ import type { Columns } from '../layout/editor-columns.ts';
 import { readSetting } from '../settings.ts';
 import { vscode } from '../vscode.ts';
 import type { AppliedFileIndex } from '../window/applied-file-index.ts';
-import { askForAnswerFirst } from '../window/question-notice.ts';
 import { EmptyView } from './empty-view.ts';
 import { FilmRelay } from './film-relay.ts';
 import { LabRelay } from './lab-relay.ts';
@@ -161,11 +160,11 @@ export class ClusterView implements vscode.Disposable {
 
   /** A text names an object or a component. */
   showBox(box: BoxAddress | string): void {
-    this.#reveal({ type: 'showBox', box }, 'The inside shows the causes. You can open it');
+    this.#reveal({ type: 'showBox', box });
   }
 
   tryEdit(question: EditQuestion): void {
-    this.#reveal({ type: 'tryEdit', question }, 'What if shows the causes. You can use it');
+    this.#reveal({ type: 'tryEdit', question });
   }
 
   showPast(timeUs: number, object?: string): void {
@@ -204,11 +203,9 @@ export class ClusterView implements vscode.Disposable {
     return this.actions.isOvertaken && !this.isVisible;
   }
 
-  /** For the screens that give away what a drill or a question hides. */
-  #reveal(navigation: Navigation, refusal: string): void {
-    if (this.#secrecy.hidesCauses) throw new Error(`${refusal} when the drill or exam has ended.`);
-    if (this.#secrecy.hidesAnswer) askForAnswerFirst();
-    else this.#go(navigation);
+  /** For the screens that give away what a drill or a question hides. A command that asks for one says why it can't. */
+  #reveal(navigation: Navigation): void {
+    if (!this.#secrecy.hidesExplanations) this.#go(navigation);
   }
 
   #go(navigation: Navigation): void {

@@ -1,4 +1,5 @@
 // Defines the type of a command: data for package.json, and the function that runs it. One file defines one command.
+import type { Reveals } from '../activity/secrecy.ts';
 import type { App } from '../app.ts';
 import type { PickerPlace } from './palette/picker-place.ts';
 import { MORE_ACTIONS } from '../../lab-cluster/base/text/object-actions.ts';
@@ -35,6 +36,17 @@ export interface Command<Services = App> {
 
 export function defineCommand<Services = App>(command: Command<Services>): Command<Services> {
   return command;
+}
+
+export interface RegisteredCommand<Services = App> extends Command<Services> {
+  readonly reveals: Reveals;
+}
+
+/** A registry must say of each command what it can give away. The window refuses it while that is hidden. */
+export function registryOf<Services = App>(
+  entries: readonly (readonly [command: Command<Services>, reveals: Reveals])[],
+): readonly RegisteredCommand<Services>[] {
+  return entries.map(([command, reveals]) => ({ ...command, reveals }));
 }
 
 /** The submenu of a row in the tree, for the commands that few users need. */

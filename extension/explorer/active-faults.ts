@@ -28,6 +28,8 @@ export class ActiveFaults {
       else if (news !== seen) this.#updateAfter(delayMs);
       seen = news;
     });
+    // The end of a drill brings both its verdicts and its faults to light.
+    lab.onVerdicts(() => this.#updateAfter(delayMs));
   }
 
   readonly onChange = this.#changes.event;

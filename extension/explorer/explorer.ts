@@ -1,6 +1,5 @@
 // The explorer in the side bar: converts the rows of `TreeModel` for VS Code, and refreshes them a few times a second
 // at most.
-import type { Secrecy } from '../activity/secrecy.ts';
 import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
 import { STATES } from '../../lab-cluster/pictures/legend/states.ts';
@@ -54,7 +53,6 @@ interface Sources {
   readonly namespaces: CurrentNamespace;
   readonly store: LiveStore;
   readonly picture: Picture;
-  readonly secrecy: Secrecy;
   readonly notes: KindNotes;
   readonly addresses: ServiceAddresses;
   readonly verdicts: ClusterVerdicts;
@@ -73,7 +71,6 @@ export function createExplorer({
   namespaces,
   store,
   picture,
-  secrecy,
   notes,
   addresses,
   verdicts,
@@ -88,7 +85,7 @@ export function createExplorer({
       (kind) => notes.of(kind),
       (service) => addresses.of(service),
     ),
-    () => (secrecy.hidesCauses ? [] : faults.marks),
+    () => faults.marks,
     verdicts,
   );
   const provider = new ExplorerProvider(
@@ -96,7 +93,7 @@ export function createExplorer({
     lab,
     new TreeFolds(memory),
     () => untilListed(store),
-    (ref) => (verdicts.hidesCauses ? Promise.resolve(undefined) : lab.call('why', { object: refText(ref) })),
+    (ref) => verdicts.why(refText(ref)),
   );
   const view = vscode.window.createTreeView('kubelab.explorer', { treeDataProvider: provider, showCollapseAll: true });
   const title = view.title ?? '';

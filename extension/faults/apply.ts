@@ -48,8 +48,7 @@ export async function askAndApply(app: App, argument: unknown): Promise<void> {
   vscode.window.setStatusBarMessage(`$(zap) Fault ${applied.id}: ${applied.title}`, 8000);
   app.clusterView.showFault();
   // Only its box shows what happens inside a pod.
-  if (kind.target === 'container' && !app.secrecy.hidesExplanations)
-    app.clusterView.showBox(`pods/${applied.target.split('/', 2).join('/')}`);
+  if (kind.target === 'container') app.clusterView.showBox(`pods/${applied.target.split('/', 2).join('/')}`);
 }
 
 /** The argument is an object, a row of the explorer, or a wish from the cluster view or a key binding. */

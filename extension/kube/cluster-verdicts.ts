@@ -1,5 +1,5 @@
 // Keeps the problems and assumptions of the running cluster for the tree, the CodeLenses and the list of problems.
-import { type AssumptionRow, type ProblemRow, type Verdicts, brokenStates } from '../../lab-cluster/index.ts';
+import { type AssumptionRow, type ProblemRow, type Verdicts, type Why, brokenStates } from '../../lab-cluster/index.ts';
 import { countedProblems } from '../../lab-cluster/pictures/counted-problems.ts';
 import { Emitter, type Subscription } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
@@ -34,6 +34,7 @@ export function shownHealth(status: Health, isBroken: boolean, { hidesCauses }: 
 const none: Verdicts = { problems: [], assumptions: [] };
 
 export class ClusterVerdicts implements VerdictSource {
+  readonly #lab: LabClient;
   readonly #drill: Drill;
   readonly #changes = new Emitter<ReadonlySet<string>>();
   readonly #subscriptions: readonly Subscription[];
@@ -46,6 +47,7 @@ export class ClusterVerdicts implements VerdictSource {
   #texts: ReadonlyMap<string, string> = new Map();
 
   constructor(lab: LabClient, drill: Drill) {
+    this.#lab = lab;
     this.#drill = drill;
     this.#subscriptions = [
       // The cluster may end meanwhile.
@@ -79,6 +81,11 @@ export class ClusterVerdicts implements VerdictSource {
 
   brokenState(object: string): string | undefined {
     return this.#broken.get(object);
+  }
+
+  /** Undefined while the learner must find the answer, and for an object that doesn't exist. */
+  async why(object: string): Promise<Why | undefined> {
+    return this.hidesCauses ? undefined : this.#lab.call('why', { object });
   }
 
   get hidesCauses(): boolean {

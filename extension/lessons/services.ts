@@ -1,7 +1,6 @@
 // What the course uses of the rest of the extension.
 import type * as vscode from 'vscode';
 import type { Activities } from '../activity/activities.ts';
-import type { Secrecy } from '../activity/secrecy.ts';
 import type { ListedCommand } from '../commands/palette/picker-place.ts';
 import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
 import type { ClusterStarter } from '../lab/cluster-starter.ts';
@@ -30,7 +29,6 @@ export interface CourseServices {
   readonly extension: vscode.ExtensionContext;
   readonly commands: readonly ListedCommand<CourseServices>[];
   readonly lab: LabClient;
-  readonly secrecy: Secrecy;
   /** What the window is doing, and the only way to change that. */
   readonly activities: Activities;
   readonly keeper: ClusterKeeper;

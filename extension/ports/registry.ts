@@ -1,5 +1,5 @@
 // Lists the commands that need real ports. A browser has none of them.
-import type { Command } from '../commands/command.ts';
+import { registryOf } from '../commands/command.ts';
 import { allowPort } from './allow-port.ts';
 import type { DesktopApp } from './desktop-app.ts';
 import { forwardPort } from './forward-port.ts';
@@ -9,12 +9,12 @@ import { serve } from './serve.ts';
 import { showForwards } from './show-forwards.ts';
 import { unserve } from './unserve.ts';
 
-export const portCommands: readonly Command<DesktopApp>[] = [
-  openService,
-  forwardPort,
-  showForwards,
-  openTerminal,
-  serve,
-  unserve,
-  allowPort,
-];
+export const portCommands = registryOf<DesktopApp>([
+  [openService, 'nothing'],
+  [forwardPort, 'nothing'],
+  [showForwards, 'nothing'],
+  [openTerminal, 'nothing'],
+  [serve, 'nothing'],
+  [unserve, 'nothing'],
+  [allowPort, 'nothing'],
+]);

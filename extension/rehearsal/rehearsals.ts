@@ -11,7 +11,7 @@ import { readUserImages } from '../lab/user-images.ts';
 import { WorkerChannel } from '../lab/worker-channel.ts';
 import { linkFolderOf } from '../lessons/folder-paths.ts';
 import { PagePanel } from '../lessons/page-panel.ts';
-import { showError, showInformation } from '../notifications.ts';
+import { showError } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import { rehearsalPageType } from '../window/registry.ts';
 import { showLine } from '../window/show-line.ts';
@@ -46,7 +46,6 @@ export class Rehearsals implements vscode.Disposable {
       titleOf,
     });
     this.#visit = new InstantVisit(app, () => this.#panel.isOpen && this.#panel.reveal());
-    const hideCauses = (): void => void (this.#isForbidden && this.#panel.dispose());
     this.#subscriptions = vscode.Disposable.from(
       this.#panel,
       this.#visit,
@@ -55,7 +54,7 @@ export class Rehearsals implements vscode.Disposable {
       ),
       this.#panel.onVisibility(() => this.#panel.isVisible && void this.#marks?.compare()),
       this.#panel.onClose(() => this.#forget()),
-      app.secrecy.onChange(hideCauses),
+      app.secrecy.onChange(() => app.secrecy.hidesCauses && this.#panel.dispose()),
     );
   }
 
@@ -73,13 +72,7 @@ export class Rehearsals implements vscode.Disposable {
     this.#subscriptions.dispose();
   }
 
-  get #isForbidden(): boolean {
-    return this.#app.secrecy.hidesCauses;
-  }
-
   async #start(choice: Choice): Promise<void> {
-    if (this.#isForbidden)
-      return void showInformation('You cannot rehearse in a drill, because that would reveal the causes.');
     const subject = await subjectOf(this.#app, choice);
     if (subject === undefined) return;
     const { title } = subject;

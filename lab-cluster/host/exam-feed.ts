@@ -10,20 +10,6 @@ import type { LabMessage } from './lab-messages.ts';
 import type { Lab } from './lab.ts';
 import { closeLeftClients } from './time-travel.ts';
 
-/**
- * The terminal, the lists of objects, and what ends the cluster. Everything else would explain, repair or rewind for
- * the candidate.
- */
-const IN_EXAM: ReadonlySet<string> = new Set([
-  ...['openTerminal', 'closeTerminal', 'typeInTerminal', 'runIfIdle', 'resizeTerminal', 'answerTerminal'],
-  ...['api', 'watch', 'unwatch', 'confirmEvents', 'followVerdicts', 'reachServices', 'callComputer'],
-  ...['actInExam', 'startExam', 'start', 'startLesson', 'unserve', 'unkeep'],
-]);
-/** These replace the cluster of a task, or offer one whose keys follow from its seed. */
-const NOT_IN_PRACTICE: ReadonlySet<string> = new Set([
-  ...['rewind', 'restore', 'fork', 'goToBookmark', 'openSessionFile', 'replaceKeys', 'debugMove', 'runBack'],
-  ...['undo', 'redo', 'serve', 'keep'],
-]);
 const TICK_MS = 1000;
 /** The candidate reads the new task meanwhile. */
 const PREPARE_NEXT_MS = 600;
@@ -43,12 +29,9 @@ export class ExamFeed implements LabFeature {
     this.#lab = lab;
   }
 
-  /** Throws an error if the running exam does not allow the method. */
-  admit(method: string): void {
-    const sitting = this.#running?.run.sitting;
-    if (sitting === undefined || (sitting.exam === undefined ? !NOT_IN_PRACTICE.has(method) : IN_EXAM.has(method)))
-      return;
-    throw new Error(`this is not available ${sitting.exam === undefined ? 'in an exam task' : 'during a mock exam'}`);
+  /** Undefined unless a mock exam or an exam task is running. */
+  get sitting(): Sitting | undefined {
+    return this.#running?.run.sitting;
   }
 
   start(from: ExamOrder | Sitting, sources: ExamSources): void {

@@ -143,6 +143,11 @@ export class Lab {
     return this.#isPreparing;
   }
 
+  /** Whether the learner must find the causes. A drill that is starting has its faults before it can hide them. */
+  get hidesCauses(): boolean {
+    return this.#isPreparing || this.#cluster?.faults.hidesCauses === true;
+  }
+
   /** The options of a cluster that starts now. `resume`: the saved state to continue. */
   clusterOptionsFor(options: LabOptions, resume?: LabExtras['resume']): ClusterOptions {
     const todayMs = this.platform.dateMs() - BOOT_MS - (resume?.timeUs ?? 0) / 1000;

@@ -61,7 +61,7 @@ export class PictureFeed implements LabFeature {
 
   afterChange(cluster: Cluster): void {
     if (!this.#on || this.#cancelLater !== undefined || this.#lab.feature(Backlog).isFull) return;
-    const state = `${this.#signature(cluster)} ${cluster.faults.hidesCauses}`;
+    const state = `${this.#signature(cluster)} ${this.#lab.hidesCauses}`;
     const timeUs = instantOf(this.#cursor, cluster.nowUs);
     const verdicts = this.#lab.feature(VerdictFeed).at(cluster, timeUs);
     if (state === this.#sent && verdicts === this.#sentVerdicts) return;
@@ -78,7 +78,9 @@ export class PictureFeed implements LabFeature {
     this.#lastMs = this.#platform.nowMs();
     const whole = withVerdicts(cluster.picture(timeUs), verdicts);
     this.#isLarge = whole.pods.length > MANY_PODS;
-    const picture = cluster.faults.hidesCauses ? withoutCauses(whole) : judgedPicture(whole, verdicts);
+    // A drill has no verdicts, so its rows keep the colours of their statuses.
+    const judged = cluster.faults.hidesCauses ? whole : judgedPicture(whole, verdicts);
+    const picture = this.#lab.hidesCauses ? withoutCauses(judged) : judged;
     this.#post({ event: 'picture', delta: this.#differ.next(picture), cursor: this.#cursor });
   }
 

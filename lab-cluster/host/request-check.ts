@@ -1,9 +1,9 @@
 // Finds the method of a request and checks its parameters. It rejects invalid ones before the method runs, because a
 // rewind would apply them again.
-import { ExamFeed } from './exam-feed.ts';
 import type { Lab } from './lab.ts';
 import { isMap } from './methods/checks.ts';
 import { methods } from './methods/registry.ts';
+import { guardedAnswer } from './secrecy.ts';
 
 /** Runs a method with the parameters of its request. Returns the result or a promise of it. */
 type Call = (lab: Lab) => unknown;
@@ -26,10 +26,7 @@ export function callOf(request: unknown): Call | string {
   }
   // The cast is safe: the type of the method's `params` is derived from the checks above.
   const run = method.run as (lab: Lab, checked: unknown) => unknown;
-  return (lab) => {
-    lab.feature(ExamFeed).admit(method.name);
-    return run(lab, params);
-  };
+  return (lab) => guardedAnswer(lab, method.name, () => run(lab, params));
 }
 
 /** Formats a value for an error message, in a few characters. */

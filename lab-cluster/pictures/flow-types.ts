@@ -149,7 +149,7 @@ export interface Flow {
   /** `apply first-app.yaml`, `a request to web` */
   readonly title: string;
   readonly startUs: number;
-  /** What has changed, in one line. Absent until the flow has its verdict, and while a task hides causes. */
+  /** What has changed, in one line. Absent until the flow has its verdict, and in a drill. */
   readonly headline?: Pick<FlowStep, 'sentence' | 'caveat' | 'isFailed'>;
   /** The most important first. */
   readonly changes?: readonly FlowChange[];

@@ -16,7 +16,7 @@ const frame = new PageFrame(receiveFromPage);
 const waiting = new Map<number, (answer: PageAnswer | string) => void>();
 let lastId = 0;
 let visit: Visit | undefined;
-let surroundings: Surroundings = { cluster: 'running', hidesCauses: true, hasRealBrowser: false };
+let surroundings: Surroundings = { cluster: 'running', hasRealBrowser: false };
 
 const send: SendOrder = (order) =>
   new Promise((resolve, reject) => {

@@ -22,14 +22,20 @@ async function show(given: Partial<Surroundings>, act?: (visit: Visit) => void, 
   );
   await visit.go({});
   act?.(visit);
-  const surroundings: Surroundings = { cluster: 'running', hidesCauses: false, hasRealBrowser: false, ...given };
+  const surroundings: Surroundings = { cluster: 'running', hasRealBrowser: false, ...given };
   await draw(appPage({ visit, surroundings, frame: new PageFrame(ignore), post: ignore }));
 }
 
-test.each([false, true])('the cause is shown as text, unless a drill hides it: %s', async (hidesCauses) => {
-  await show({ hidesCauses });
-  expect(texts('.cause .sentence, .cause button')).toEqual(hidesCauses ? [] : ['<i>web</i> is closed', 'Load again']);
-  expect(texts('.status, .link')).toEqual(hidesCauses ? ['Refused'] : ['Refused', 'Show the path']);
+test('the cause is shown as text, with a link to the path', async () => {
+  await show({});
+  expect(texts('.cause .sentence, .cause button')).toEqual(['<i>web</i> is closed', 'Load again']);
+  expect(texts('.status, .link')).toEqual(['Refused', 'Show the path']);
+});
+
+test('the answer in a drill has no link to its path', async () => {
+  const walk = { hops: [], flow: { path: { ...path, failure: undefined } }, hidesCauses: true };
+  await show({}, undefined, { ...refused, walk } as unknown as PageAnswer);
+  expect(texts('.status, .link')).toEqual(['Refused']);
 });
 
 test('after a rewind, an answer has neither its cause nor its path', async () => {

@@ -24,10 +24,7 @@ const SILENCES: Readonly<Record<string, string>> = {
 
 export function appPage(tab: Tab): TemplateResult {
   const { page, loading } = tab.visit;
-  const cause =
-    tab.surroundings.hidesCauses || page?.isStale === true
-      ? undefined
-      : page?.arrival?.walk?.flow?.path?.failure?.cause;
+  const cause = page?.isStale === true ? undefined : page?.arrival?.walk?.flow?.path?.failure?.cause;
   return html`<div class="app-page" data-loading=${loading !== undefined}>
     <header>
       <h1 class="screen-reader">${(page?.content?.kind === 'page' && page.content.title) || 'Your application'}</h1>
@@ -59,7 +56,7 @@ function addressBar({ visit, surroundings, post }: Tab): TemplateResult {
   </div>`;
 }
 
-function answerLine({ visit: { page, loading }, surroundings, post }: Tab): TemplateResult {
+function answerLine({ visit: { page, loading }, post }: Tab): TemplateResult {
   if (loading !== undefined || page?.arrival === undefined)
     return html`<p class="answer muted">${loading === undefined ? 'No answer' : 'Waiting for the answer…'}</p>`;
   const { response, walk, redirects } = page.arrival;
@@ -77,7 +74,7 @@ function answerLine({ visit: { page, loading }, surroundings, post }: Tab): Temp
     </button>`;
   return html`<p class="answer">
     <b class="status ${tone}">${icon(shape, 'size-14')}<span class="ellipsis">${statusOf(page.arrival)}</span></b>
-    ${page.isStale === true || surroundings.hidesCauses ? nothing : link}
+    ${page.isStale === true || walk?.hidesCauses === true ? nothing : link}
     <span class="way muted ellipsis" title=${way}>${way}</span>
   </p>`;
 }

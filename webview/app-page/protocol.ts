@@ -13,7 +13,6 @@ export type PageResponse = NonNullable<PageAnswer['response']>;
 
 export interface Surroundings {
   readonly cluster: 'running' | 'paused' | 'stopped';
-  readonly hidesCauses: boolean;
   readonly hasRealBrowser: boolean;
   /** The page is that of a learner's project. */
   readonly isProject?: boolean;

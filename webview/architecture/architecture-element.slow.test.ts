@@ -114,11 +114,11 @@ test('with a subject, the acting part keeps its bar in the strip, and Enter unfo
   expect(labelOf('fold node-1')).toBe('Fold the parts of node-1');
 });
 
-test('a drill looks the same with and without faults', async () => {
+test('a drill looks the same whether or not its components run', async () => {
   const { element, set } = await show({ hidesCauses: true });
   const healthy = element.innerHTML;
   const components = element.picture.components.map((row) => ({ ...row, up: false }));
-  await set({ picture: pictureWith({ ...switchedOff, components }) });
+  await set({ picture: pictureWith({ components }) });
   expect(element.innerHTML).toBe(healthy);
 });
 

@@ -159,7 +159,7 @@ function evidenceText(evidence: Evidence): string {
 
 /** The active faults, and what will happen unless something changes. */
 function due(state: ViewState): TemplateResult {
-  const faults = state.lesson?.hidesCauses === true ? [] : (state.picture.faults ?? []);
+  const faults = state.picture.faults ?? [];
   const rows = dueOf(state)
     .slice(0, maxPods)
     .map(({ title, atUs, effect, objects, node }) => {

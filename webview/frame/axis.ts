@@ -39,7 +39,7 @@ const maxOwnDots = 5;
 export function marksOf(view: ViewData): readonly Mark[] {
   const dots = dotsOf(view);
   const names = distinctWordings(dots.map(({ title }) => title));
-  const faults = view.lesson?.hidesCauses === true ? [] : (view.picture.faults ?? []);
+  const faults = view.picture.faults ?? [];
   const actions = dots.map((dot, index): Mark => {
     const { kind, root, title, timeUs, times } = dot;
     const [first, ...shorter] = names[index] ?? [title];
@@ -88,9 +88,8 @@ interface Dot extends Pick<Mark, 'kind' | 'timeUs'> {
 }
 
 /** The user's changes, then requests, refused reads, and the newest of what the cluster did by itself. */
-function dotsOf({ actions, allActions, lesson }: ViewData): readonly Dot[] {
-  const rows = lesson?.hidesCauses === true ? [] : allActions;
-  const refused = new Set(allActions.flatMap(({ root, isRefused }) => (isRefused ? root : [])));
+function dotsOf({ actions, allActions: rows }: ViewData): readonly Dot[] {
+  const refused = new Set(rows.flatMap(({ root, isRefused }) => (isRefused ? root : [])));
   // A request takes the place of the exec in which the user sent it.
   const replaced = new Set(rows.flatMap(({ kind, root, session }) => (kind === 'packet' ? [root, session] : [])));
   const changes = actions

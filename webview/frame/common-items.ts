@@ -48,7 +48,7 @@ function timeItems(view: ViewState, act: Conductor): readonly MenuItem[] {
       { label: 'Restore etcd to this revision', act: act.restoreHere },
       ...back,
     ];
-  const faults = view.lesson?.hidesCauses === true ? [] : (view.picture.faults ?? []);
+  const faults = view.picture.faults ?? [];
   return [
     ...faults.map(({ id, repair }) => ({ label: repair, act: () => act.repairFault(id) })),
     ...(faults.length > 1 ? [{ label: 'Repair all faults', act: () => act.repairFault('all') }] : []),

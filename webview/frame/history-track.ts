@@ -37,7 +37,7 @@ export class HistoryTrack extends ViewElement {
   @state() private drag: { readonly axis: Axis; readonly fromX: number; hasMoved: boolean } | undefined;
 
   get #hasList(): boolean {
-    return this.view.allActions.length > 0 && this.view.lesson?.hidesCauses !== true;
+    return this.view.allActions.length > 0;
   }
 
   #axis(): Axis {

@@ -5,7 +5,7 @@ import { labState } from '../dev/scene.ts';
 import { pictureOf, selectedName } from '../store/subject.ts';
 import { button, click, find, fire, measure, pass, press, texts } from '../testing/browser.ts';
 import { choose, offered } from '../testing/frame.ts';
-import { openView, type ViewOptions, withPicture } from '../testing/open-view.ts';
+import { openView, type ViewOptions } from '../testing/open-view.ts';
 import * as the from '../testing/pictures.ts';
 
 /** The smallest picture, so that tests are fast. */
@@ -95,19 +95,13 @@ describe('a lesson', () => {
     expect([texts('form'), diagram('height')]).toEqual([[], 176]);
   });
 
-  test('hides faults and causes during a drill', async () => {
-    const view = await openView(
-      withPicture(the.smallScene, { faults: [the.fault(1, 'slow', { machines: ['node-1'] })] }),
-      LOW,
-    );
+  test('opens no explanation during a drill', async () => {
+    const view = await openView(the.smallScene, LOW);
     await view.editorState({ lesson: { ...strip, hidesCauses: true } });
     await press('w');
     await click(button('More'));
-    expect([parts(), diagram('hidesCauses'), texts('main')[0]?.includes('slow')]).toEqual([
-      'architecture card',
-      true,
-      false,
-    ]);
+    expect(parts()).toBe('architecture card');
+    expect(diagram('hidesCauses')).toBe(true);
   });
 
   test('hides the sequence diagram and the texts of steps during a drill', async () => {

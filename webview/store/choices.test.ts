@@ -26,7 +26,11 @@ test('each action of an object or a component sends its command to the extension
     services: [the.service('api', 1), the.service('web', 1)],
   });
   const three = the.stateWith({ components: the.threeControlPlanes() });
-  const drill = { ...state, lesson: { place: '', title: '', hidesCauses: true } };
+  const drill = {
+    ...state,
+    picture: { ...state.picture, faults: [] },
+    lesson: { place: '', title: '', hidesCauses: true },
+  };
   const object = (name: string) => objectChoices(state, name, view.conductor);
   const component = (name: string, from = state) => componentChoices(from, name, view.conductor);
   const menus: Readonly<Record<string, readonly ObjectChoice[]>> = {

@@ -5,13 +5,8 @@ import { placeOf } from './places.ts';
 import type { ObjectChoice, UserActions } from './user-actions.ts';
 import type { ViewData } from './view-data.ts';
 
-export function repairChoices(
-  { picture, lesson }: ViewData,
-  place: string,
-  actions: UserActions,
-): readonly ObjectChoice[] {
-  const faults = lesson?.hidesCauses === true ? [] : faultsAt(picture, place);
-  return faults.map(({ id, repair }) => ({ label: repair, act: () => actions.repairFault(id) }));
+export function repairChoices({ picture }: ViewData, place: string, actions: UserActions): readonly ObjectChoice[] {
+  return faultsAt(picture, place).map(({ id, repair }) => ({ label: repair, act: () => actions.repairFault(id) }));
 }
 
 /** Empty for a part of the picture that is no process. A controller stands for its manager. */

@@ -17,7 +17,7 @@ import { allWorkloads, nameOf, plural, span } from './format.ts';
 const newsUs = 60_000_000;
 
 export function outcomeCaption(view: ViewData): Caption {
-  const { picture, episode, lesson } = view;
+  const { picture, episode } = view;
   const own = picture.loops.filter(isOwn);
   const waiting = own.find(({ health }) => health === 'waiting');
   // A status shows a failure, but no verdict does: the failure is new, may pass, or is a limit of the simulation.
@@ -42,7 +42,7 @@ export function outcomeCaption(view: ViewData): Caption {
     return { ...plainCaption, icon: 'clock', text: progressText(waiting, { hasPods }) };
   }
   // The next object of a file may still repair it, so it is no problem yet. But nothing may say "ready" meanwhile.
-  const unsettled = lesson?.hidesCauses === true ? undefined : picture.problems?.[0];
+  const unsettled = picture.problems?.[0];
   if (unsettled !== undefined) {
     return { ...plainCaption, icon: 'clock', text: `So far, **${unsettled.title}** ${unsettled.state}.` };
   }

@@ -31,7 +31,7 @@ export const object = defineSelection<ObjectSubject>({
     const title = explanation?.title || nameOf(subject.object);
     // The sentence about a problem begins with the title.
     const problem = explanation?.why?.text.replace(title, '');
-    const summary = view.lesson?.hidesCauses === true ? undefined : explanation?.summary && ` ${explanation.summary}`;
+    const summary = explanation?.summary && ` ${explanation.summary}`;
     const state = explanation === undefined ? '' : (problem ?? summary ?? `: ${sentence(explanation.saw)}`);
     const icon = icons[subject.object.split('/')[0] ?? ''] ?? 'gear';
     const evidence = { cells: objectCells(view.picture, subject.object) };
@@ -42,12 +42,12 @@ export const object = defineSelection<ObjectSubject>({
       evidence,
       links,
       offer: trafficOffer(view, subject.object),
-      reading: view.lesson?.hidesCauses === true ? undefined : explanation?.reading,
+      reading: explanation?.reading,
       menuOf: subject.object,
       text: `**${title}**${state}`,
     };
     const isAssumed = problem === undefined && explanation?.assumed !== undefined;
-    const remedy = goal.at === 'live' && view.lesson?.hidesCauses !== true ? explanation?.remedy : undefined;
+    const remedy = goal.at === 'live' ? explanation?.remedy : undefined;
     const marked = (caption: Caption): Caption =>
       withWhatIf(view, subject.object, withRemedy(isAssumed ? asAssumed(caption) : caption, remedy));
     const port =

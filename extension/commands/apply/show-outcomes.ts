@@ -65,12 +65,9 @@ export function showOutcomes(
   }
 }
 
-/**
- * Undefined if the cluster has stopped. During a drill the problems are left out, because the learner must find them.
- */
-export async function verdictsOf({ lab, secrecy }: App): Promise<Verdicts | undefined> {
-  const verdicts = await lab.call('verdicts', null).catch(() => undefined);
-  return verdicts && secrecy.hidesCauses ? { ...verdicts, problems: [] } : verdicts;
+/** Undefined if the cluster has stopped. */
+export function verdictsOf({ lab }: App): Promise<Verdicts | undefined> {
+  return lab.call('verdicts', null).catch(() => undefined);
 }
 
 /** The manifest is not to blame, and the cluster view already explains what is wrong with the server. */

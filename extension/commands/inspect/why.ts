@@ -7,7 +7,6 @@ import type { Why } from '../../../lab-cluster/index.ts';
 import type { App } from '../../app.ts';
 import { type ObjectRef, refText } from '../../../lab-cluster/clients/kubectl/resources.ts';
 import { showInformation, showWarning } from '../../notifications.ts';
-import { askForAnswerFirst } from '../../window/question-notice.ts';
 import { showLine } from '../../window/show-line.ts';
 import { defineCommand } from '../command.ts';
 import { objectTarget } from '../targets.ts';
@@ -21,7 +20,6 @@ export const why = defineCommand({
   keywords: 'Troubleshoot',
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
-    if (app.secrecy.hidesAnswer) return askForAnswerFirst();
     const ref = await objectTarget(app, argument, 'Why is an object in its state?');
     if (ref === undefined) return;
     const answer = await app.lab.call('why', { object: refText(ref) });
@@ -42,14 +40,14 @@ async function show(
 ): Promise<void> {
   const command = answer.remedy?.steps.map(stepCommand).join('\n') ?? answer.repair?.command;
   const [reference] = referencesIn(next);
-  const cause = isProblem && !app.secrecy.hidesCauses ? await app.sources.loaded?.causeOf(ref) : undefined;
-  if (app.clusterView.isVisible && !app.secrecy.hidesCauses) {
+  const cause = isProblem ? await app.sources.loaded?.causeOf(ref) : undefined;
+  if (app.clusterView.isVisible) {
     if (cause !== undefined) await showLine(cause.uri, cause.range.start.line + 1, await app.columns.forFiles());
     app.clusterView.showLive();
     return app.clusterView.select(refText(ref), { isExplained: true });
   }
   const openButton = cause && `Open ${cause.name}, line ${cause.range.start.line + 1}`;
-  const hasInside = boxOfObject(refText(ref)) !== undefined && !app.secrecy.hidesCauses;
+  const hasInside = boxOfObject(refText(ref)) !== undefined;
   const buttons = [
     answer.remedy?.label,
     openButton,

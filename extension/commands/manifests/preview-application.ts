@@ -23,8 +23,6 @@ export const previewApplication = defineCommand({
     { menu: 'editor/context', when: inFile, group: '7_kubelab@0' },
   ],
   async run(app, uri) {
-    if (app.secrecy.hidesCauses)
-      return void showInformation('The preview is not available in a drill, because it would reveal the causes.');
     // While the cluster view has the focus, no editor is active.
     const editors = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat();
     const visible = editors

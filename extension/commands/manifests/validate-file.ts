@@ -16,8 +16,6 @@ export const validateFile = defineCommand({
   async run(app) {
     const document = shownManifest(app);
     if (document === undefined) return void showInformation('Open the manifest that you want to validate.');
-    if (app.secrecy.hidesExplanations)
-      return void showInformation('Validation would give away the answer. Finish the drill or the question first.');
     // A chart or an overlay is checked as a whole, and its problems may be in other files.
     if ((await app.sources.editorFor(document.uri)) !== undefined) return vscode.commands.executeCommand(SHOW_PROBLEMS);
     const name = sourceName(document);

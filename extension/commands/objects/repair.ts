@@ -25,7 +25,7 @@ export const repair = defineCommand({
   palette: false,
   async run(app, argument) {
     const remedy = argument as Remedy | undefined;
-    if (remedy?.steps === undefined || !app.lab.isRunning || app.secrecy.hidesCauses) return;
+    if (remedy?.steps === undefined || !app.lab.isRunning) return;
     const { label, warning } = remedy;
     const action = CONFIRMATIONS[remedy.steps[0]?.do ?? 'delete'] ?? 'Delete and Create';
     if (warning !== undefined && !(await app.confirm({ message: `${label}?`, detail: warning, action }))) return;

@@ -37,6 +37,6 @@ export const addLoad = defineCommand({
     app.log('', ...lines.map((line) => `# ${line}`));
     if (isRejected) return void showWarning(lines.join(' '));
     vscode.window.setStatusBarMessage(lines.join(' '), 12_000);
-    if (!app.secrecy.hidesExplanations) app.clusterView.showBox(refText(workload));
+    app.clusterView.showBox(refText(workload));
   },
 });

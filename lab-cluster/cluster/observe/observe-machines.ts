@@ -115,7 +115,7 @@ function machineSource(cluster: Cluster, timeUs: Micros | undefined): MachineSou
     object: <T extends KubeObject>(object: string) => store.objectAt(object, pastUs) as T | undefined,
     list: (plural) => store.listAt(plural, pastUs),
     picture: () => (picture ??= cluster.picture(pastUs)),
-    why: (object) => (faults.hidesCauses ? undefined : cluster.why(object, pastUs)),
+    why: (object) => cluster.why(object, pastUs),
     stateOf,
     changesOf: (of, name) => runChanges(kernel, of, name),
   };

@@ -75,8 +75,8 @@ export function podBox(
     ...trafficOf(cluster, lifetime),
     ...{ atUs, nowUs, owner, records, list, versionsOf, scale },
     release: store.release,
-    why: goneUs <= atUs || cluster.faults.hidesCauses ? undefined : cluster.why(`pods/${address.name}`, pastUs),
-    whyOf: (object) => (cluster.faults.hidesCauses ? undefined : cluster.why(object, pastUs)),
+    why: goneUs <= atUs ? undefined : cluster.why(`pods/${address.name}`, pastUs),
+    whyOf: (object) => cluster.why(object, pastUs),
     forgottenUs:
       forgottenUntil(kernel, uid) ??
       (records.length === 0 && pod.status.podIP !== undefined ? lifetime.goneUs : undefined),

@@ -71,8 +71,7 @@ export function actionFlow(
   // If the first steps were routine, they are shown as one. Only a newcomer's first sample shows each of them.
   const isSample = createsSample(tree, action);
   const opening = isSample ? undefined : foldedOpening(steps);
-  // During a drill the headline would give the answer away.
-  const summary = ending && !source.hidesCauses ? summaryOf(allDrafts, ending.changes) : undefined;
+  const summary = ending && summaryOf(allDrafts, ending.changes);
   const workload = isInput ? workloadOfFlow(tree, steps) : undefined;
   const arrows = everyMessage === true ? tree.spans.filter((each) => hasArrow(tree, each)) : undefined;
   return {

@@ -11,7 +11,7 @@ import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 export function workloadOfFlow(tree: SpanTree, steps: readonly FlowStep[]): Flow['workload'] {
   const { source } = tree;
   const writes = tree.userWrites();
-  if (source.hidesCauses || writes.some(({ object }) => object.startsWith('nodes/'))) return undefined;
+  if (writes.some(({ object }) => object.startsWith('nodes/'))) return undefined;
   // An empty name stands for a change that only the map shows.
   const subjects = writes
     .filter(({ object }) => isWorkload(object))

@@ -12,9 +12,7 @@ type SubjectFinder = (tree: SpanTree, steps: readonly FlowStep[]) => (step: Flow
 /** The first one that answers wins, unless the step's rule has given it a subject. */
 const FINDERS: readonly SubjectFinder[] = [storageSubjects, rolloutSubjects];
 
-/** While a task hides causes, no step has a subject. */
 export function withSubjects(tree: SpanTree, steps: readonly FlowStep[]): readonly FlowStep[] {
-  if (tree.source.hidesCauses) return steps.map(({ subject: _subject, ...step }) => step);
   const finders = FINDERS.map((finder) => finder(tree, steps));
   const given: FlowStep[] = [];
   for (const step of steps) {

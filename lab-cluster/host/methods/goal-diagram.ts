@@ -11,7 +11,6 @@ export const goalDiagram = defineMethod({
   params: { task: wholeFrom(0, 50, 'the index of a task') },
   async run(lab, { task }) {
     const { lesson } = lab.feature(LessonFeed).progress;
-    if (lesson.kind === 'drill') throw new Error('A drill does not show its goal.');
     if (lesson.project !== undefined) return loadMilestones().goalDiagram(lesson);
     const run = startHeadless(lesson);
     while (run.progress.current <= task) {

@@ -5,9 +5,8 @@ import type { LessonState } from '../../features/course/lesson-state.ts';
 import { seenText, writeHandIn } from '../../features/hand-in/hand-in-file.ts';
 import { readWork } from '../../features/hand-in/read-work.ts';
 import type { ImportedWork } from '../../host/methods/start-lesson.ts';
-import type { RecordFolder } from '../../host/stored/record-folder.ts';
-import { storedClusters } from '../../host/stored/stored-cluster.ts';
 import { HostedLab } from '../fixtures/hosted-lab.ts';
+import { labWithFolder } from '../fixtures/kept-lab.ts';
 
 const COMMAND_LIMIT_MS = 600_000;
 const TURN_MS = 250;
@@ -81,21 +80,9 @@ export class Learner {
     readonly afresh: boolean;
     readonly imported?: ImportedWork;
   }): Promise<void> {
-    const lists = this.#lists;
-    const records: RecordFolder = {
-      read: async (name) => lists.get(name) ?? [],
-      async write(changes) {
-        for (const { name, from, values } of changes)
-          lists.set(name, [...(lists.get(name) ?? []).slice(0, from), ...values]);
-      },
-      close: async () => {},
-    };
     await this.lab.ask('unkeep', null);
     const sleptMs = this.lab.platform.sleptMs + this.lab.platform.ms + 600_000;
-    const lab: HostedLab = new HostedLab({
-      createSecret: () => `secret of ${this.#name}`,
-      openSaved: (request, report) => storedClusters(async () => records, lab.platform)(request, report),
-    });
+    const lab = labWithFolder(this.#lists, { createSecret: () => `secret of ${this.#name}` });
     this.lab = lab;
     lab.platform.sleptMs = sleptMs;
     await lab.ask('keep', { dir: 'lesson', holder: 'test', afresh });

@@ -17,7 +17,7 @@ import { refusals } from './refusal.ts';
 export function noticesOf(state: ViewData): readonly Notice[] {
   const { picture } = state;
   const hidesCauses = state.lesson?.hidesCauses === true;
-  const faults = hidesCauses ? [] : (picture.faults ?? []).toReversed();
+  const faults = (picture.faults ?? []).toReversed();
   const machinery = machineryNotices({ ...picture, problems: shownProblems(state) });
   const effects = shownApplication(state)?.diagram.problems.flatMap((note) => note.effects ?? []) ?? [];
   const told = new Set([...effects, ...machinery.map(({ object }) => object)]);

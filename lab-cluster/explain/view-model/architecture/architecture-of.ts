@@ -34,7 +34,7 @@ export function architectureOf(
     machines.flatMap(({ name, role }) => (roles.includes(role) ? [name] : []));
   const nodes = new Map(picture.nodes.map((node) => [node.name, node]));
   const hubs = named('control-plane', 'api-balancer');
-  const construction = hidesCauses ? undefined : picture.construction;
+  const { construction } = picture;
   const scheduler = processes.component('kube-scheduler');
   const shortage = hidesCauses ? undefined : shortageOf(picture);
   const shown = (name: string): ShownMachine => ({
@@ -64,7 +64,7 @@ export function architectureOf(
         : [],
     ),
     outsideFaults: faults.filter((fault) => fault.pod === undefined && !hasPlace(fault)),
-    countdowns: hidesCauses || choice.hidesNext === true ? [] : (picture.due ?? []),
+    countdowns: choice.hidesNext === true ? [] : (picture.due ?? []),
     looks: new Map(picture.loops.map((loop) => [loopObject(loop), ownLook(loop)])),
     construction,
     hidesCauses,

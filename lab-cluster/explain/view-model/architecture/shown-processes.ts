@@ -20,7 +20,7 @@ export class Processes {
     // In a drill, a component without a version would be the one that is down.
     this.#versions = versionsOf(hidesCauses ? [] : picture.components);
     this.#hidesCauses = hidesCauses;
-    this.faults = hidesCauses ? [] : (picture.faults ?? []);
+    this.faults = picture.faults ?? [];
   }
 
   has(key: string): boolean {

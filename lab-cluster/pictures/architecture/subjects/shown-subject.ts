@@ -29,12 +29,12 @@ export interface ShownSubject {
   readonly layout: SubjectLayout;
 }
 
-/** An opened node needs the room itself, and a subject would give away the cause in a drill. */
+/** An opened node needs the room itself. */
 export function shownSubject(scene: ArchitectureScene): ShownSubject | undefined {
   const { flow, step = 0, cluster } = scene;
   const current = flow?.steps[step - 1];
   const subject = current ? current.subject : cluster.construction;
-  if (subject === undefined || scene.opened !== undefined || cluster.hidesCauses) return undefined;
+  if (subject === undefined || scene.opened !== undefined) return undefined;
   const painter = painterOf(subject);
   const steps = (flow?.steps ?? []).filter(
     (each) => each.subject?.kind === subject.kind && each.subject.key === subject.key,
