@@ -20,16 +20,30 @@ export type Unsimulated =
   /** An Ingress controller has read these, by `namespace/name`. It replaces the controller's earlier record. */
   | { readonly type: 'ingresses'; readonly read: Readonly<Record<string, IngressRecord>> };
 
-/** What a controller leaves out when it serves an Ingress. */
 export interface IngressRecord {
-  /** The `resourceVersion` that it has read. */
+  /** The `resourceVersion` of the Ingress. */
   readonly version: string | undefined;
+  /** The other objects that the controller has read for it. */
+  readonly others: readonly ReadVersion[];
+  readonly ignored: IgnoredSettings;
+}
+
+export interface ReadVersion {
+  readonly kind: 'Secret' | 'ConfigMap';
+  /** `namespace/name` */
+  readonly key: string;
+  /** Undefined if the controller found no such object. */
+  readonly version: string | undefined;
+}
+
+/** What a controller leaves out when it serves an Ingress. */
+export interface IgnoredSettings {
   /** The keys of the annotations that it doesn't follow. */
   readonly annotations: readonly string[];
-  /** This Secret has a password's hash that it can't compute. */
+  /** This Secret has a password hash that it can't compute. */
   readonly uncheckedSecret?: string | undefined;
-  /** The keys of its own ConfigMap that it doesn't follow. */
-  readonly settings?: { readonly configMap: string; readonly keys: readonly string[] } | undefined;
+  /** Its own ConfigMap, with the keys that it doesn't follow. */
+  readonly configMap?: { readonly name: string; readonly keys: readonly string[] } | undefined;
 }
 
 /**

@@ -3,7 +3,9 @@ import { INGRESS_NGINX } from '../../api/networking/ingress/controllers.ts';
 import type { Ingress } from '../../api/networking/ingress/types.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import { PREFIX } from '../../unix/servers/ingress/rules/annotations.ts';
+import type { DataObject } from '../../unix/servers/ingress/rules/ignored.ts';
 import { type Settings, settingsOf } from '../../unix/servers/ingress/rules/settings.ts';
+import { optionValue } from '../../unix/servers/option-values.ts';
 import { classOf, servingController, workloadsOfController } from './ingress-controller.ts';
 import { dataOf } from './object-data.ts';
 import { grouped, type Surroundings } from './surroundings.ts';
@@ -13,6 +15,7 @@ export interface NginxController {
   /** Its workload is among the objects. Otherwise the settings are the defaults of the newest release. */
   readonly isPresent: boolean;
   readonly hasWebhook: boolean;
+  readonly configMap?: DataObject | undefined;
 }
 
 const USUAL: NginxController = { settings: settingsOf({}), isPresent: false, hasWebhook: false };
@@ -34,15 +37,20 @@ function presentControllers(around: Surroundings): ReadonlyMap<string, NginxCont
       const controllerClass =
         argv.find((word) => word.startsWith('--controller-class='))?.replace(/^.*?=/, '') ?? 'k8s.io/ingress-nginx';
       if (!INGRESS_NGINX.image.test(image) || controllers.has(controllerClass)) continue;
-      const name = argv.find((word) => word.startsWith('--configmap='))?.replace(/^.*\//, '') ?? '';
-      const [configMap] = around.named({ kind: 'ConfigMap', namespace: object.metadata.namespace, name });
-      const data = configMap && Object.fromEntries(dataOf(configMap));
-      const settings = settingsOf({ release: /:v?(\d+\.\d+(?:\.\d+)?)/.exec(image)?.[1], argv, data });
+      const configMap = configMapOf(argv, object.metadata.namespace, around);
+      const settings = settingsOf({ release: /:v?(\d+\.\d+(?:\.\d+)?)/.exec(image)?.[1], argv, data: configMap?.data });
       const hasWebhook = argv.some((word) => word.startsWith('--validating-webhook='));
-      controllers.set(controllerClass, { settings, isPresent: true, hasWebhook });
+      controllers.set(controllerClass, { settings, isPresent: true, hasWebhook, configMap });
     }
   }
   return controllers;
+}
+
+/** Most installations write `$(POD_NAMESPACE)/name`, which leads to the controller's own namespace. */
+function configMapOf(argv: readonly string[], own: string | undefined, around: Surroundings): DataObject | undefined {
+  const [written, name = ''] = optionValue(argv, 'configmap')?.split('/') ?? [];
+  const [found] = [written, own].flatMap((namespace) => around.named({ kind: 'ConfigMap', namespace, name }));
+  return found && { metadata: found.metadata, data: Object.fromEntries(dataOf(found)) };
 }
 
 /** By host, the Ingresses that make nginx read all paths of that host as regular expressions. */

@@ -3,7 +3,7 @@ import type { CauseEntries } from '../entry.ts';
 
 export const containerCauses = {
   'code-not-checked': {
-    meaning: 'A change gives an image that kubelab cannot run another command.',
+    meaning: 'A change gives an image that kubelab cannot run another command, or one of its probes another path.',
     in: { change: true },
   },
   'command-in-one-string': {

@@ -1,8 +1,8 @@
 // What the runtime records about a container whose real program it doesn't run, or runs only in part. Plain data.
-import type { IngressRecord, PlaceholderPorts, Unsimulated } from '../../../unix/unsimulated.ts';
+import type { IngressRecord, PlaceholderPorts, ReadVersion, Unsimulated } from '../../../unix/unsimulated.ts';
 import type { ImageGap } from '../images/image-gap.ts';
 
-export type { IngressRecord, PlaceholderPorts };
+export type { IngressRecord, PlaceholderPorts, ReadVersion };
 
 export type StartGap =
   | Unsimulated

@@ -19,11 +19,12 @@ test('an annotation that the simulation ignores is an assumption as soon as it i
   expect(cluster.why(INGRESS)?.assumed).toEqual([]);
 });
 
-test('the controller records a hash that it cannot compute, and its ConfigMap in any namespace', () => {
+test('an Ingress rests on a hash that the controller cannot compute, and on its ConfigMap in any namespace', () => {
   const { cluster, shell } = startScenario({ options: { seed: 1, workers: 1 }, setup: SETUP });
   shell.run(`kubectl create secret generic logins --from-literal='auth=ann:$2y$05$abc'
-kubectl annotate ingress shop nginx.ingress.kubernetes.io/auth-type=basic nginx.ingress.kubernetes.io/auth-secret=logins
-kubectl create configmap settings --from-literal=use-gzip=true --from-literal=hsts=false
+kubectl annotate ingress shop nginx.ingress.kubernetes.io/auth-type=basic nginx.ingress.kubernetes.io/auth-secret=logins`);
+  expect(cluster.why(INGRESS)?.assumed).toEqual([expect.stringContaining('Secret logins')]);
+  shell.run(`kubectl create configmap settings --from-literal=use-gzip=true --from-literal=hsts=false
 kubectl create rolebinding settings --clusterrole=view --group=system:serviceaccounts:ingress-nginx
 kubectl patch deployment -n ingress-nginx ingress-nginx-controller --type=json \\
   -p '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--configmap=default/settings"}]'
@@ -32,6 +33,18 @@ sleep 60`);
     'kubelab cannot compute a hash in Secret logins, and accepts any password for that user.',
     'kubelab ignores use-gzip in ConfigMap settings of ingress-nginx.',
   ]);
-  shell.run('kubectl delete configmap settings; sleep 20');
+  shell.run('kubectl delete configmap settings');
   expect(cluster.why(INGRESS)?.assumed).toEqual([expect.stringContaining('Secret logins')]);
+});
+
+test('the record of the controller that has really taken the Ingress wins over the expectation', () => {
+  const { cluster, shell } = startScenario({ options: { seed: 1, workers: 1 }, setup: SETUP });
+  shell.run(`kubectl patch deployment -n ingress-nginx ingress-nginx-controller --type=json \\
+  -p '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--ingress-class=edge"}]'
+kubectl create ingress cart --rule='cart.example/*=web:80' --annotation=kubernetes.io/ingress.class=edge \\
+  --annotation=traefik.ingress.kubernetes.io/router.tls=true
+sleep 60`);
+  expect(cluster.why('ingresses/default/cart')?.assumed).toEqual([
+    'kubelab ignores the annotation traefik.ingress.kubernetes.io/router.tls of Ingress cart.',
+  ]);
 });

@@ -1,27 +1,29 @@
 // Reads what the simulated Ingress controllers have recorded about an Ingress.
 import { INGRESS_NGINX, TRAEFIK } from '../../../api/networking/ingress/controllers.ts';
 import type { Ingress } from '../../../api/networking/ingress/types.ts';
-import type { IngressRecord } from '../../../components/node/runtime/gap-types.ts';
-import { unfollowedOrders } from '../../../manifests/application/assumptions/expected-annotations.ts';
-import { clusterAssumptions } from '../../../manifests/application/assumptions/wording/cluster.ts';
+import type { IngressRecord, ReadVersion } from '../../../components/node/runtime/gap-types.ts';
+import { assumptionsAbout } from '../../../manifests/application/assumptions/expected-ingresses.ts';
 import { workloadsOfController } from '../../../manifests/application/ingress-controller.ts';
-import { annotationPath } from '../../../manifests/application/ingress-nginx.ts';
 import type { Assumption } from '../../../manifests/application/model-types.ts';
 import type { WhySource } from '../question.ts';
 import { latestRunsOf } from './latest-runs.ts';
 
-/** `expected`: the model's assumptions. Its annotations count only until a controller has read this version. */
+/**
+ * `expected`: the model's assumptions. A record replaces those about settings if it is about the same versions of the
+ * objects. So neither an unread edit nor a past instant gets the record of another version.
+ */
 export function ingressAssumptions(
   ingress: Ingress,
   expected: readonly Assumption[],
   source: WhySource,
 ): readonly Assumption[] {
-  const records = recordsOf(ingress, source);
-  const current = records.filter(({ version }) => version === ingress.metadata.resourceVersion);
+  const records = recordsOf(ingress, source)
+    .filter(({ version }) => version === ingress.metadata.resourceVersion)
+    .filter(({ others }) => others.every((read) => isCurrent(read, source)));
+  if (records.length === 0) return expected;
   return [
-    ...expected.filter(({ about }) => about !== 'setting' || current.length === 0),
-    ...current.flatMap(({ annotations }) => unfollowedOrders(ingress, annotations)),
-    ...records.flatMap((record) => [...ofOtherObjects(ingress, record)]),
+    ...expected.filter(({ about }) => about !== 'setting'),
+    ...records.flatMap(({ ignored }) => [...assumptionsAbout(ingress, ignored)]),
   ];
 }
 
@@ -35,11 +37,8 @@ function recordsOf({ metadata }: Ingress, source: WhySource): readonly IngressRe
     .flatMap((gap) => (gap.type === 'ingresses' ? (gap.read[key] ?? []) : []));
 }
 
-function* ofOtherObjects(object: Ingress, { uncheckedSecret, settings }: IngressRecord): Iterable<Assumption> {
-  const ignored = { name: 'ignored-setting', about: 'setting', object } as const;
-  if (uncheckedSecret !== undefined) {
-    const words = clusterAssumptions.unverifiedHash({ secret: uncheckedSecret });
-    yield { ...ignored, path: annotationPath('auth-secret'), ...words };
-  }
-  if (settings !== undefined) yield { ...ignored, path: ['kind'], ...clusterAssumptions.proxySettings(settings) };
+function isCurrent({ kind, key, version }: ReadVersion, source: WhySource): boolean {
+  const [namespace, name = ''] = key.split('/');
+  const [object] = source.application().around.named({ kind, namespace, name });
+  return object?.metadata.resourceVersion === version;
 }

@@ -3,8 +3,8 @@
 import type { Assumption } from '../model-types.ts';
 import type { Rule } from '../rule.ts';
 import { assumedBackends } from './assumed-backends.ts';
-import { expectedAnnotations } from './expected-annotations.ts';
 import { expectedImages } from './expected-images.ts';
+import { expectedIngresses } from './expected-ingresses.ts';
 import { ignoredAnnotations } from './ignored-annotations.ts';
 import { missingSigner } from './missing-signer.ts';
 import { unsimulatedController } from './unsimulated-controller.ts';
@@ -17,5 +17,5 @@ export const assumptionRules: readonly Rule<Assumption>[] = [
   unsimulatedController,
   ignoredAnnotations,
   assumedBackends,
-  expectedAnnotations,
+  expectedIngresses,
 ];

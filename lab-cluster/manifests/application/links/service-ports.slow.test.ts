@@ -137,6 +137,15 @@ test.each([
   expect(lines.map((line) => line.split(' ', 2).join(' '))).toEqual(mistakes);
 });
 
+test('a port may have one Service for each protocol, and a lone one for UDP gets no quick fix', () => {
+  const files = [
+    service('web', '{port: 6881, protocol: UDP}'),
+    workload('web', `${OWN}, ports: [{containerPort: 6881}]`),
+  ];
+  expect(editLines(files)).toEqual([]);
+  expect(brokenLines([...files, service('web-tcp', '{port: 6881}', 'selector: {app: web}')])).toEqual([]);
+});
+
 test('the port of a headless Service may be a placeholder', () => {
   const headless = service('web', '{port: 1234}', 'clusterIP: None, selector: {app: web}');
   expect(linkLines([headless, workload('web')]).at(-1)).toBe('unknown: its pods do not declare port 1234');

@@ -6,6 +6,7 @@ import type { KubeObject, ObjectMeta } from '../../../api/shared/object/object.t
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import { workloadsBehind } from '../assumptions/assumed-backends.ts';
 import { type Setting, settingsOf } from '../container-settings.ts';
 import { defineWording } from '../finding.ts';
 import { imageOf } from '../hazards/reading/image-facts.ts';
@@ -65,11 +66,13 @@ const causes = defineWording({
   }) => ({
     state: 'reaches no server',
     because: `it sends ${protocol} to port ${need.part}, but that port of its pods is for ${other}`,
-    repair: replacement(
-      { path },
-      other,
-      safe(`Set protocol to ${other}${isSure ? '' : `, or declare the container's port for ${protocol}`}`),
-    ),
+    // TCP is the default of a container's port, so the Service may well be right.
+    repair:
+      isSure || protocol === 'TCP'
+        ? replacement({ path }, other, safe(`Set protocol to ${other}`))
+        : safe(
+            `If the program uses ${protocol}, add "protocol: ${protocol}" to its container's port. Otherwise use TCP here`,
+          ),
     note: rows(['Service', protocol], ['Pods', [other]]),
   }),
   loopbackOnly: (evidence: {
@@ -187,7 +190,7 @@ export const servicePorts = defineRule<Link, Service>({
     const { owners, samples } = selectionOf(service.metadata.namespace, { matchLabels }, around);
     if (samples.length === 0) return [];
     const replies = ports.map((port) =>
-      samples.slice(0, MAX_SAMPLES).map((workload) => replyOf(workload, port, ports, around)),
+      samples.slice(0, MAX_SAMPLES).map((workload) => replyOf(workload, port, around)),
     );
     const hasWorkingPort = replies.some((all) => all.some(isServed));
     return ports.map((port, index) => {
@@ -244,7 +247,7 @@ function isForExtraPort(
   const ports = portsOf(around.named<Service>({ kind: 'Service', namespace, name: main }));
   return replies.some(
     ({ workload, owner }) =>
-      owner.metadata.name !== name && ports.some((port) => isServed(replyOf(workload, port, ports, around))),
+      owner.metadata.name !== name && ports.some((port) => isServed(replyOf(workload, port, around))),
   );
 }
 
@@ -260,8 +263,7 @@ function declaredBy(workload: Workload): readonly ContainerPort[] {
   return runningContainers(workload).flatMap(({ container }) => container.ports ?? []);
 }
 
-/** `siblings`: all ports of the Service. */
-function replyOf(workload: Workload, port: ServicePort, siblings: readonly ServicePort[], around: Surroundings): Reply {
+function replyOf(workload: Workload, port: ServicePort, around: Surroundings): Reply {
   const target = targetOf(port);
   const { protocol = 'TCP' } = port;
   const base = { workload, owner: around.topOwner(workload.object) };
@@ -282,8 +284,18 @@ function replyOf(workload: Workload, port: ServicePort, siblings: readonly Servi
   if (answer.is === 'open') return { ...base, number, answer: { is: 'otherProtocol', isSure: true } };
   if (answer.is !== 'declared') return { ...base, number, answer: { is: 'undeclared' } };
   // A program that serves both protocols often declares its port only once.
-  const isForBoth = siblings.some((each) => targetOf(each) === target && (each.protocol ?? 'TCP') === 'TCP');
-  return { ...base, number, answer: isForBoth ? { is: 'declared' } : { is: 'otherProtocol', isSure: false } };
+  if (getsTcp(workload, target, around)) return { ...base, number, answer: { is: 'declared' } };
+  return { ...base, number, answer: { is: 'otherProtocol', isSure: false } };
+}
+
+/** Whether any Service sends TCP to that port of the pods. */
+function getsTcp({ object }: Workload, target: number | string, around: Surroundings): boolean {
+  const { namespace } = object.metadata;
+  return around
+    .ofKind<Service>('Service')
+    .filter(({ metadata }) => metadata.namespace === namespace)
+    .filter(({ spec }) => spec.ports?.some((port) => targetOf(port) === target && (port.protocol ?? 'TCP') === 'TCP'))
+    .some((service) => workloadsBehind(service, around).includes(around.topOwner(object)));
 }
 
 /** DNS and HTTP/3 use one number for both protocols, and a configuration file can ask for UDP. */

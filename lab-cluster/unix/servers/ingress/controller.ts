@@ -228,8 +228,8 @@ class Controller {
     if (state === undefined) return;
     this.#readAtUs = clock.nowUs;
     this.#state = state;
-    const read = Object.fromEntries(state.ingresses.map((ingress) => [keyOf(ingress), recordOf(state, ingress)]));
-    process.record({ type: 'ingresses', read });
+    const records = state.ingresses.map((each) => [keyOf(each), recordOf(each, state, this.#options)] as const);
+    process.record({ type: 'ingresses', read: Object.fromEntries(records) });
     const denials = state.ingresses.flatMap((ingress) => {
       const denial = denialOf(state, ingress);
       return denial === undefined

@@ -1,6 +1,5 @@
 // The fields of API objects that an ingress controller reads.
 import type { Certificate } from '../../sockets/certificate.ts';
-import type { IngressRecord } from '../../unsimulated.ts';
 import type { Settings } from './rules/settings.ts';
 
 interface Meta {
@@ -79,13 +78,18 @@ export interface SecretObject {
   readonly data?: Readonly<Record<string, string>>;
 }
 
+export interface ConfigMapObject {
+  readonly metadata: Meta;
+  readonly data?: Readonly<Record<string, string>>;
+}
+
 /** The Ingresses of a controller's class. */
 export interface OwnIngresses {
   readonly settings: Settings;
   readonly ingresses: readonly IngressObject[];
   /** Why the controller ignores the others, and keys of its ConfigMap. */
   readonly refusals: readonly string[];
-  readonly unreadSettings?: IngressRecord['settings'];
+  readonly configMap?: ConfigMapObject | undefined;
 }
 
 /** Everything that decides where the requests to ingress-nginx go. */

@@ -3,6 +3,7 @@ import type { Task } from '../../../base/sim/sim.ts';
 import type { ApiClient } from './api-client.ts';
 import { backendsOf, endpointsAt, list } from './backends.ts';
 import {
+  type ConfigMapObject,
   type IngressBackend,
   type IngressClassObject,
   type IngressObject,
@@ -13,9 +14,10 @@ import {
   type ServiceObject,
   type SliceObject,
 } from './objects.ts';
+import { ignoredKeys } from './rules/ignored.ts';
 import { authSecretOf } from './rules/passwords.ts';
 import { annotationRefusal } from './rules/refusals.ts';
-import { type Installation, settingsOf, simulatedKeys } from './rules/settings.ts';
+import { type Installation, settingsOf } from './rules/settings.ts';
 import { limitText } from '../../unsimulated.ts';
 
 /** The options that select Ingresses, and the source of the settings. */
@@ -52,26 +54,25 @@ export function* readIngresses(
   );
   const chosen = all.filter((ingress) => isOwn(ingress, own, options));
   const ownsCandidate = candidate !== undefined && isOwn(candidate, own, options);
-  const data = chosen.length > 0 || ownsCandidate ? yield* readConfigMap(api, options) : undefined;
-  const settings = settingsOf({ ...options, data });
+  const configMap = chosen.length > 0 || ownsCandidate ? yield* readConfigMap(api, options) : undefined;
+  const settings = settingsOf({ ...options, data: configMap?.data });
   const ingresses: IngressObject[] = [];
-  const keys = Object.keys(data ?? {}).filter((key) => !simulatedKeys.has(key));
-  const refusals = keys.map((key) => `ignoring ${key} of the ConfigMap: ${limitText('this setting')}`);
+  const refusals = ignoredKeys(configMap).map(
+    (key) => `ignoring ${key} of the ConfigMap: ${limitText('this setting')}`,
+  );
   for (const ingress of chosen) {
     const refusal = annotationRefusal(ingress.metadata.annotations, settings);
     if (refusal !== undefined) refusals.push(`ignoring ingress ${keyOf(ingress)}: ${refusal}`);
     else ingresses.push(ingress);
   }
-  const [, configMap = ''] = options.configMap?.split('/') ?? [];
-  const unreadSettings = keys.length === 0 ? undefined : { configMap, keys };
-  return { settings, ingresses, refusals, unreadSettings, ownsCandidate };
+  return { settings, ingresses, refusals, configMap, ownsCandidate };
 }
 
-function* readConfigMap(api: ApiClient, { configMap = '' }: ControllerOptions): Task<Installation['data']> {
+function* readConfigMap(api: ApiClient, { configMap = '' }: ControllerOptions): Task<ConfigMapObject | undefined> {
   const [namespace, name] = configMap.split('/');
   if (name === undefined) return undefined;
   const { status, body } = yield* api.ask('GET', `/api/v1/namespaces/${namespace}/configmaps/${name}`);
-  return status === 200 ? (body as Installation).data : undefined;
+  return status === 200 ? (body as ConfigMapObject) : undefined;
 }
 
 /** Undefined: the API server does not answer, or forbids it. */

@@ -21,7 +21,7 @@ import { writeAddresses } from '../ingress/status.ts';
 import { logError, skipMessage } from './log.ts';
 import { publishedAddresses } from './published.ts';
 import { type Router, routersOf } from './routers.ts';
-import { unfollowedByTraefik } from './rules/annotations.ts';
+import { ignoredByTraefik } from './rules/annotations.ts';
 import { isOfOwnClass } from './rules/classes.ts';
 import type { IngressOptions } from './rules/options.ts';
 
@@ -172,7 +172,7 @@ export class IngressProvider {
 }
 
 function recordOf({ metadata }: IngressObject): IngressRecord {
-  return { version: metadata.resourceVersion, annotations: unfollowedByTraefik(metadata.annotations) };
+  return { version: metadata.resourceVersion, others: [], ignored: ignoredByTraefik(metadata.annotations) };
 }
 
 function secretsOf({ metadata, spec }: IngressObject): readonly string[] {

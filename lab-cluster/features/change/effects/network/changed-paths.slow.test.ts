@@ -34,3 +34,10 @@ test('a rewrite that no longer drops the path is no question', async () => {
   const rewrite = 'nginx.ingress.kubernetes.io/rewrite-target: /«|$2»';
   expect(await questionsAbout('/cart«|/?()(.*)»', 'ImplementationSpecific', rewrite)).toEqual([]);
 });
+
+test('a rewrite that keeps the path, but moves it elsewhere, is a question', async () => {
+  const rewrite = 'nginx.ingress.kubernetes.io/rewrite-target: /«|typo/$2»';
+  expect(await questionsAbout('/cart«|/?()(.*)»', 'ImplementationSpecific', rewrite)).toEqual([
+    expect.stringContaining('now arrives as /typo/example'),
+  ]);
+});

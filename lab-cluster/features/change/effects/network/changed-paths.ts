@@ -1,13 +1,10 @@
 // Compares where the routes of both versions deliver a request below the path of a rule. Its status says little,
 // because a placeholder answers every path, and a known server only those that it has.
-import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { RequestEnds } from '../../../../cluster/observe/requests/request-ends.ts';
-import type { Mistake } from '../../../../manifests/application/model-types.ts';
 import { titleOf } from '../../../../manifests/application/object-names.ts';
 import { gradeOf, requestOf } from '../../../runner/answers.ts';
 import type { Answer } from '../../../runner/requests.ts';
-import { mistakesIn } from '../../watch/comparison.ts';
 import { editedFields } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { type Answers, askAgain, type Rounds } from '../../watch/requests.ts';
@@ -23,6 +20,9 @@ interface Delivery {
   readonly path: string;
 }
 
+/** For a rule's own path, and for one below it. */
+type Deliveries = Readonly<Record<'top' | 'below', Delivery>>;
+
 /** `below` has the answers of the previous version. Only the real program knows its paths, so these are questions. */
 export function changedPaths(observed: Observed, { before, after }: Rounds, below: Answers): readonly Finding[] {
   const findings = new Map<string, Finding>();
@@ -33,9 +33,10 @@ export function changedPaths(observed: Observed, { before, after }: Rounds, belo
     const [oldTop, newTop, newBelow] = [own && before.get(own), own && after.get(own), later.get(probe)];
     if (own === undefined || oldTop === undefined || newTop === undefined || newBelow === undefined) continue;
     const isRepaired = gradeOf(oldTop) !== 'good' && gradeOf(newTop) === 'good';
-    if (isRepaired || keepsPathNow(probe.object, observed) || isWorse(own, oldTop, newTop, observed)) continue;
-    const [old, now, top] = [oldBelow, newBelow, newTop].map((each) => deliveryOf(each, observed));
-    if (old === undefined || top === undefined || old.rule !== deliveryOf(oldTop, observed)?.rule) continue;
+    if (isRepaired || isWorse(own, oldTop, newTop, observed)) continue;
+    const [old, now, formerTop, top] = [oldBelow, newBelow, oldTop, newTop].map((each) => deliveryOf(each, observed));
+    if (old === undefined || formerTop === undefined || top === undefined || old.rule !== formerTop.rule) continue;
+    if (now !== undefined && stopsDroppingPath({ top: formerTop, below: old }, { top, below: now })) continue;
     const difference = differenceOf(old, now, top);
     if (difference === undefined) continue;
     const change = observed.changes.get(idOf(probe.object));
@@ -52,11 +53,13 @@ export function changedPaths(observed: Observed, { before, after }: Rounds, belo
   return [...findings.values()];
 }
 
-/** That is the repair which the warning asks for. */
-function keepsPathNow(route: KubeObject, { before, after, previous, next }: Observed): boolean {
-  const dropsPath = (mistakes: readonly Mistake[]): boolean =>
-    mistakes.some(({ name }) => name === 'rewrite-drops-path');
-  return dropsPath(mistakesIn(before, previous, route)) && !dropsPath(mistakesIn(after, next, route));
+/**
+ * Whether a rewrite used to cut off everything below the rule's path, and now keeps it. That is the repair which the
+ * warning `rewrite-drops-path` asks for.
+ */
+function stopsDroppingPath(old: Deliveries, now: Deliveries): boolean {
+  if (old.below.path !== old.top.path || now.top.path !== old.top.path) return false;
+  return now.below.service === old.below.service && now.below.path.startsWith(now.top.path);
 }
 
 /** `top` is what the new version does with a request for the rule's own path. */

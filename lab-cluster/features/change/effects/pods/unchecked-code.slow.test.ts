@@ -17,6 +17,8 @@ test.each([
   ],
   ['another option', '1', 'args: [serve, --workers, "«2|4»"]', 'passed', 'args'],
   ['an option before the script', '1', 'command: [node, «|--no-warnings, »server.js]', 'passed', 'command'],
+  ['another script', '1', 'command: [node, «|worker.js, --config, »server.js]', 'not-judged', 'command'],
+  ['a slash before the path', '1', probe('«|/»up'), 'passed', 'readinessProbe.httpGet.path'],
   ['another subcommand of a new image', '«1|2»', 'command: [shop, «serve|start»]', 'passed', 'command'],
   ['a first probe', '1', `«|${probe('/up')}»`, 'passed', 'readinessProbe.httpGet.path'],
 ])('%s is named as unchecked', async (_, tag, fields, outcome, field) => {

@@ -67,12 +67,7 @@ function uncheckedEdits({ successors, runs, before, after }: Observed): readonly
         // A probe that is gone cannot fail.
         .filter((field) => field.length === 1 || valueAt(container, field) !== undefined);
       if (fields.length === 0) return [];
-      const commands = commandsOf(settingsOf(workload, placed, after.model.around).words);
-      // An option may now stand between its words.
-      const isKept = (program: string): boolean =>
-        commands.some((words) => program.split(' ').every((word) => words.some(({ text }) => text === word)));
-      const programs = programsOf(workload, placed, after);
-      const losesProgram = programsOf(old, first, before).some((each) => !programs.includes(each) && !isKept(each));
+      const losesProgram = programsOf(old, first, before).some((each) => !isKept(each, workload, placed, after));
       const isSameImage = first.container.image === container.image;
       const isQuestion = isSameImage && (losesProgram || probesOtherPath(first.container, container));
       return [{ workload, placed, fields, isQuestion }];
@@ -80,12 +75,25 @@ function uncheckedEdits({ successors, runs, before, after }: Observed): readonly
   });
 }
 
-/** Whether a probe has moved to a path that no probe had before. */
+/** Whether a probe that was there before asks for a path that none has asked for. */
 function probesOtherPath(old: Container, next: Container): boolean {
-  const known = PROBE_PATHS.map((field) => valueAt(old, field));
-  return PROBE_PATHS.some((field) => {
-    const path = valueAt(next, field);
-    return valueAt(old, field) !== undefined && path !== undefined && !known.includes(path);
+  const pathOf = (container: Container, probe: (typeof PROBES)[number]): string | undefined => {
+    const request = container[probe]?.httpGet;
+    return request && (request.path ?? '').replace(/^\//, '');
+  };
+  const known = PROBES.map((probe) => pathOf(old, probe));
+  return PROBES.some((probe) => {
+    const path = pathOf(next, probe);
+    return old[probe] !== undefined && path !== undefined && !known.includes(path);
+  });
+}
+
+/** Whether the container still runs the program. Options may now stand between its words. */
+function isKept(program: string, workload: Workload, placed: PlacedContainer, after: Snapshot): boolean {
+  if (programsOf(workload, placed, after).includes(program)) return true;
+  return commandsOf(settingsOf(workload, placed, after.model.around).words).some((words) => {
+    const operands = words.map(({ text }) => text).filter((word) => !word.startsWith('-'));
+    return `${operands.join(' ')} `.startsWith(`${program} `);
   });
 }
 

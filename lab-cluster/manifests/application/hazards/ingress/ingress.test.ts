@@ -111,7 +111,7 @@ test('offers the size that the controller accepts', () => {
   ]);
 });
 
-test('names the annotations that the simulated controller will ignore, and nothing else', () => {
+test('names what the simulated controller ignores, and nothing else', () => {
   const annotations = {
     ...BASIC,
     'limit-rps': '5',
@@ -119,24 +119,33 @@ test('names the annotations that the simulated controller will ignore, and nothi
     'meta.helm.sh/release-name': 'a',
     'konghq.com/plugins': 'a',
   };
-  const application = applicationOf([ingress(annotations), controller('v1.15.1')].join('\n---\n'));
+  const application = applicationOf(
+    [
+      ingress(annotations),
+      secret('logins', '{auth: "ann:$2y$05$abc"}'),
+      controller('v1.15.1', '{hsts: "false", use-gzip: "true"}'),
+    ].join('\n---\n'),
+  );
   const assumptions = application.around.ofKind('Ingress').flatMap((object) => application.assumptionsOf(object));
   expect(assumptions.map(({ text }) => text)).toEqual([
     `kubelab ignores the annotations ${PREFIX}limit-rps and konghq.com/plugins of Ingress web`,
+    'kubelab cannot compute a hash in Secret logins, and accepts any password for that user',
+    'kubelab ignores use-gzip in ConfigMap settings of ingress-nginx',
   ]);
 });
 
 test('with two controllers, an Ingress rests on the settings of the one that has its class', () => {
-  const internal = controller('v1.15.1', '{strict-validate-path-type: "false"}')
+  const internal = controller('v1.15.1', '{use-gzip: "true"}')
     .replace('{name: c}', '{name: internal}')
     .replaceAll('settings', 'internal-settings')
     .replace('--configmap', '--controller-class=k8s.io/internal-ingress-nginx, --configmap');
   const ingressClass =
     '{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: internal}, spec: {controller: k8s.io/internal-ingress-nginx}}';
-  const mistakesOf = (className: string): readonly string[] => {
-    const pattern = ingress({ 'rewrite-target': '/$2' }, { ...REGEX, className });
-    return mistakeLines([pattern, ingressClass, controller('v1.15.1'), internal].join('\n---\n'));
-  };
-  expect(mistakesOf('nginx')).toEqual([expect.stringContaining('ingress-path-type')]);
-  expect(mistakesOf('internal')).toEqual([]);
+  const application = applicationOf(
+    [ingress({}, { className: 'internal' }), ingressClass, controller('v1.15.1'), internal].join('\n---\n'),
+  );
+  const assumptions = application.around.ofKind('Ingress').flatMap((object) => application.assumptionsOf(object));
+  expect(assumptions.map(({ text }) => text)).toEqual([
+    'kubelab ignores use-gzip in ConfigMap internal-settings of ingress-nginx',
+  ]);
 });

@@ -21,12 +21,12 @@ import { isPortClosed, podPortOf, rulesOf, servicesOf, workloadsIn } from './pol
 const MAX_WORKLOADS = 20;
 
 const causes = defineWording({
-  otherPort: (evidence: { service: Service; opened: number; target: number; path: Path; isMeant: boolean }) => {
-    const { service, opened, target, path, isMeant } = evidence;
+  otherPort: (evidence: { service: Service; opened: number; target: number; path: Path; isForAllPods: boolean }) => {
+    const { service, opened, target, path, isForAllPods } = evidence;
     return {
       state: `blocks the connections to ${nameOf(service)}`,
       because: `it opens port ${opened}, but ${nameOf(service)} sends to port ${target} of the pods, and no rule opens that one`,
-      repair: isMeant
+      repair: isForAllPods
         ? safe(`If clients must reach ${nameOf(service)}, add a rule for port ${target}`)
         : replacement({ path }, target, safe(`Write ${target}`)),
     };
@@ -47,7 +47,7 @@ export const closedPort = defineRule<Finding, NetworkPolicy>({
         const target = targets[0]?.number;
         if (target === undefined || !targets.every((each) => each && isPortClosed(server, each, around))) continue;
         if (hasBlockedClient(service, around)) continue;
-        const words = causes.otherPort({ ...stray, service, target, isMeant: isForMonitoring(object) });
+        const words = causes.otherPort({ ...stray, service, target, isForAllPods: admitsClientsToAllPods(object) });
         yield {
           name: 'policy-opens-other-port',
           outcome: 'may-fail',
@@ -63,7 +63,7 @@ export const closedPort = defineRule<Finding, NetworkPolicy>({
 });
 
 /** A policy that lets certain clients into a whole namespace may mean its port, such as that of a sidecar. */
-function isForMonitoring(policy: NetworkPolicy): boolean {
+function admitsClientsToAllPods(policy: NetworkPolicy): boolean {
   const { matchLabels = {}, matchExpressions = [] } = policy.spec.podSelector ?? {};
   const isForAllPods = Object.keys(matchLabels).length + matchExpressions.length === 0;
   return isForAllPods && rulesOf(policy, 'Ingress').every(({ peers }) => peers.length > 0);

@@ -162,17 +162,8 @@ export function invalidAnnotations(
   });
 }
 
-/** The keys that the simulated controller doesn't follow. The real one also ignores a name that it doesn't have. */
-export function unfollowedByNginx(annotations: Annotations = {}): readonly string[] {
-  return Object.entries(annotations).flatMap(([key, value]) => {
-    if (!key.startsWith(PREFIX)) return [key];
-    const name = key.slice(PREFIX.length);
-    return annotationRules.has(name) && !isSimulated(name, value) ? [key] : [];
-  });
-}
-
 /** Whether the simulated controller does what this value of an annotation asks for. */
-function isSimulated(name: string, value: string): boolean {
+export function isSimulated(name: string, value: string): boolean {
   if (name === 'backend-protocol') return !/grpc|fcgi/i.test(value);
   if (name === 'auth-type') return !value.includes('digest');
   return annotationRules.get(name)?.isSimulated === true;

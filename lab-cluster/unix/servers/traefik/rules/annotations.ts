@@ -1,4 +1,5 @@
 // What the annotations of an Ingress or a Service tell Traefik. Models pkg/provider/kubernetes/ingress/annotations.go.
+import type { IgnoredSettings } from '../../../unsimulated.ts';
 import { PREFIX as NGINX_PREFIX } from '../../ingress/rules/annotations.ts';
 import { type EntryPoint, itemsOf } from './options.ts';
 
@@ -92,14 +93,12 @@ export function isSimulated(key: string): boolean {
 }
 
 /**
- * The keys that the simulated Traefik doesn't follow. The real one also ignores those for ingress-nginx, and both stop
- * at an invalid one.
+ * Annotations for ingress-nginx don't count, because the real Traefik ignores them too. Both stop at an invalid one.
  */
-export function unfollowedByTraefik(annotations: Annotations = {}): readonly string[] {
+export function ignoredByTraefik(annotations: Annotations = {}): IgnoredSettings {
   const invalid = invalidAnnotation('router', annotations);
-  return Object.keys(annotations).filter(
-    (key) => !key.startsWith(NGINX_PREFIX) && !isSimulated(key) && key !== invalid,
-  );
+  const isIgnored = (key: string): boolean => !key.startsWith(NGINX_PREFIX) && !isSimulated(key) && key !== invalid;
+  return { annotations: Object.keys(annotations).filter(isIgnored) };
 }
 
 /** The entry points at which the routers of an Ingress receive requests. */
