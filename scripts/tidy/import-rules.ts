@@ -120,11 +120,12 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'components/node/images',
       'unix/servers/ingress/rules',
       'unix/servers/traefik/rules',
+      'unix/servers/option-values.ts',
       'unix/load-shell-parser.ts',
       'clients/kubectl/values.ts',
       'pictures',
     ),
-    types: lab('unix/network.ts'),
+    types: lab('unix/network.ts', 'unix/unsimulated.ts'),
     packages: ['yaml', 'unbash'],
   },
   // The cluster view and `kubelab draw` share it.
