@@ -18,13 +18,19 @@ import type { PictureMaker } from './collect-picture.ts';
 import { diagramProblems, type FoundProblems } from './diagram-problems.ts';
 import type { LookBook } from './look-book.ts';
 import type { WhyParts } from './why-source.ts';
-import { type BrokenStates, brokenStates, judgedWorkloads } from '../../explain/view-model/judged-picture.ts';
+import {
+  type BrokenStates,
+  blockedCallers,
+  brokenStates,
+  judgedWorkloads,
+} from '../../explain/view-model/judged-picture.ts';
 
 /** The costly part of a diagram. */
 export interface DiagramBasis extends FoundProblems, Pick<Observed, 'assumed'> {
   readonly application: Application;
   readonly hidesCauses: boolean;
   readonly broken: BrokenStates;
+  readonly callers: ReadonlySet<string>;
 }
 
 export class DiagramObserver {
@@ -54,18 +60,17 @@ export class DiagramObserver {
       ...found,
       application,
       broken,
+      callers: blockedCallers(verdicts),
       hidesCauses,
       assumed: new Map(verdicts.assumptions.map(({ object, texts }) => [object, texts])),
     };
   }
 
   /** The basis may be a little older than the instant. */
-  at(
-    timeUs: Micros | undefined,
-    { application, problems, uncounted, assumed, broken, hidesCauses }: DiagramBasis,
-  ): Diagram {
+  at(timeUs: Micros | undefined, basis: DiagramBasis): Diagram {
+    const { application, problems, uncounted, assumed, hidesCauses } = basis;
     const { store } = this.#parts;
-    const running = this.#running(timeUs, application, hidesCauses ? undefined : broken);
+    const running = this.#running(timeUs, basis);
     const slices = grouped(store.listAt<EndpointSlice>('endpointslices', timeUs), ({ metadata }) => [
       `services/${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`,
     ]);
@@ -86,12 +91,11 @@ export class DiagramObserver {
 
   #running(
     timeUs: Micros | undefined,
-    application: Application,
-    broken: BrokenStates | undefined,
+    { application, broken, callers, hidesCauses }: DiagramBasis,
   ): (key: string) => RunningWorkload {
     const { picture, pods } = this.#pictures.workloadsAt(timeUs);
     return runningWorkloads(
-      broken === undefined ? picture : judgedWorkloads(picture, broken),
+      hidesCauses ? picture : judgedWorkloads(picture, broken, callers),
       pods,
       wiringOf(application, 'default').hosts,
     );

@@ -66,6 +66,11 @@ export function chainOf(cause: Cause | undefined): readonly Cause[] {
   return cause === undefined ? [] : [cause, ...chainOf(cause.behind)];
 }
 
+/** Nothing is wrong with the pod itself. Its calls fail because of a problem of the Service that it calls. */
+export function isBlockedCaller(cause: Cause | undefined): boolean {
+  return cause?.name === 'call-fails' && cause.field.length === 0 && cause.behind !== undefined;
+}
+
 export function disagreementIn(cause: Cause | undefined): Disagreement | undefined {
   return chainOf(cause).find(({ disagreement }) => disagreement !== undefined)?.disagreement;
 }

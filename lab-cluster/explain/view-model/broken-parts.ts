@@ -16,14 +16,10 @@ import { workloadCounts } from './workload-counts.ts';
 const MAX_ASKED_SINGLY = 10;
 
 /**
- * Returns each broken part with its state. `why` is the answer about the owner, which has examined its ready pods
+ * Returns each broken part with the answer about it. `why` is the answer about the owner, which has examined its ready pods
  * already.
  */
-export function brokenParts(
-  owner: KubeObject,
-  why: Why,
-  source: WhySource,
-): readonly (readonly [KubeObject, string])[] {
+export function brokenParts(owner: KubeObject, why: Why, source: WhySource): readonly (readonly [KubeObject, Why])[] {
   // A Node owns its mirror pods, but they have rows of their own.
   if (!kindsWithPods.includes(owner.kind)) return [];
   const [sets, jobs] = [ownedBy(source, 'replicasets', owner), ownedBy(source, 'jobs', owner)];
@@ -42,7 +38,7 @@ export function brokenParts(
   ];
   return [...controllers.map((each) => [each]), ...classes].flatMap((alike) => {
     const answer = alike[0] && whyOf(source, alike[0]);
-    return answer?.verdict === 'broken' ? alike.map((part) => [part, answer.short?.ownState ?? ''] as const) : [];
+    return answer?.verdict === 'broken' ? alike.map((part) => [part, answer] as const) : [];
   });
 }
 

@@ -1,9 +1,18 @@
 // Colours the picture with the verdicts: a node, workload or pod is broken exactly if the judge says so. Its status
 // stays as the reason.
+import { isBlockedCaller } from '../judge/cause.ts';
 import type { ClusterPicture, LoopRow, NodeRow, PodRow, Verdicts } from './picture-types.ts';
 
 /** The state of each broken object, by `plural/namespace/name`. */
 export type BrokenStates = ReadonlyMap<string, string>;
+
+/** The pods whose only problem is a Service that they call. They are drawn as waiting, so that the Service stands out. */
+export function blockedCallers({ problems, parts = [] }: Verdicts): ReadonlySet<string> {
+  return new Set([
+    ...problems.flatMap(({ object, cause }) => (isBlockedCaller(cause) ? [object] : [])),
+    ...parts.flatMap(({ object, waitsForService }) => (waitsForService ? [object] : [])),
+  ]);
+}
 
 /** A problem counts when it has lasted, and the parts of a workload wait for that too. */
 export function brokenStates({ problems, parts = [] }: Verdicts): BrokenStates {
@@ -21,18 +30,24 @@ export function judgedPicture(picture: ClusterPicture, verdicts: Verdicts): Clus
     const state = states.get(`nodes/${node.name}`);
     return kept<NodeRow>(node, state, () => ({ ...node, isBroken: state !== undefined }));
   });
-  return { ...picture, ...judgedWorkloads(picture, states), nodes };
+  return { ...picture, ...judgedWorkloads(picture, states, blockedCallers(verdicts)), nodes };
 }
 
 type Workloads = Pick<ClusterPicture, 'pods' | 'loops'>;
 
-export function judgedWorkloads({ pods, loops }: Workloads, states: BrokenStates): Workloads {
-  return {
-    loops: loops.map((loop) => judged(loop, states.get(loop.key))),
-    pods: pods.map((pod) =>
-      judged(pod, states.size === 0 ? undefined : states.get(`pods/${pod.namespace}/${pod.name}`)),
-    ),
+export function judgedWorkloads(
+  { pods, loops }: Workloads,
+  states: BrokenStates,
+  callers: ReadonlySet<string> = new Set(),
+): Workloads {
+  const judgedPod = (pod: PodRow): PodRow => {
+    if (states.size === 0) return judged(pod, undefined);
+    const key = `pods/${pod.namespace}/${pod.name}`;
+    const state = states.get(key);
+    if (state === undefined || pod.health !== 'ready' || !callers.has(key)) return judged(pod, state);
+    return kept(pod, `blocked: ${state}`, () => ({ ...pod, health: 'broken', healthReason: state, isBlocked: true }));
   };
+  return { loops: loops.map((loop) => judged(loop, states.get(loop.key))), pods: pods.map(judgedPod) };
 }
 
 function judged<Row extends LoopRow | PodRow>(row: Row, state: string | undefined): Row {

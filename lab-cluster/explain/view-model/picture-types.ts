@@ -207,6 +207,8 @@ export interface AssumptionRow {
 /** A broken pod, ReplicaSet or Job of a workload. Screens colour it, and list only the problem of its owner. */
 export interface PartRow extends Pick<ProblemRow, 'object' | 'state'> {
   readonly owner: string;
+  /** Its only problem is a Service that it calls. */
+  readonly waitsForService?: true;
 }
 
 /** The objects that are broken or assumed. */

@@ -10,6 +10,7 @@ import { askedObjects } from './asked-objects.ts';
 import { brokenParts } from './broken-parts.ts';
 import type { AssumptionRow, ClusterPicture, PartRow, ProblemRow, Verdicts } from './picture-types.ts';
 import { OBSERVED, problemRows } from './problem-rows.ts';
+import { isBlockedCaller } from '../judge/cause.ts';
 import type { WhySource } from '../judge/question.ts';
 import { type Why, whyOf } from '../judge/why.ts';
 import { sentence } from '../judge/words.ts';
@@ -73,8 +74,8 @@ export function verdictRows(
     const rows = problemRows(object, why, { application, keyOf, source });
     // The mistakes of a deleted object no longer matter, but its deletion can hang.
     problems.push(...(isLeaving(object) ? rows.filter(({ note }) => note !== undefined) : rows));
-    for (const [part, state] of source && why ? brokenParts(object, why, source) : [])
-      parts.push({ object: keyOf(part), owner: keyOf(object), state });
+    for (const [part, answer] of source && why ? brokenParts(object, why, source) : [])
+      parts.push({ object: keyOf(part), owner: keyOf(object), ...partState(answer) });
     const assumed = skipped?.has(object) ? NOT_EXAMINED : assumedTexts(application.assumptionsOf(object), why);
     if (assumed.texts.length > 0 && !isLeaving(object))
       assumptions.push({ object: keyOf(object), title: `${object.kind} ${object.metadata.name}`, ...assumed });
@@ -90,6 +91,10 @@ export function verdictRows(
     parts: parts.length === 0 ? undefined : parts,
     ...(reminders.length > 0 && { reminders }),
   };
+}
+
+function partState({ short, cause }: Why): Omit<PartRow, 'object' | 'owner'> {
+  return { state: short?.ownState ?? '', ...(isBlockedCaller(cause) && { waitsForService: true }) };
 }
 
 /** A route needs a controller, which then writes its status. */
