@@ -104,7 +104,7 @@ export class ShellTerminal {
     this.#state = 'stopped';
     if (this.#tab === undefined) return this.close();
     if (this.#hasEditor) this.#write(LEAVE_ALTERNATE_SCREEN);
-    this.#write(`\r\n${noticeLines('The terminal continues in the next cluster. Enter starts one if needed.')}`);
+    this.#write(`\r\n${noticeLines('This cluster has stopped. If no other one starts, press Enter.')}`);
   }
 
   /** Call this when a cluster has started. */

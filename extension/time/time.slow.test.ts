@@ -178,6 +178,18 @@ scenario(
   },
 );
 
+test('the button of an older message does not redo another change', () =>
+  withUser({}, async (user) => {
+    await paintsTwice(user);
+    await user.has(configMapText('brush', 'green'), 1);
+    await user.runs('undo');
+    await user.runs('undo');
+    await user.runs('redo');
+    await user.clicks('Redo');
+    expect(user.transcript).toContain('Changes come back in order, and the next one is: apply ConfigMap brush.');
+    expect(user.transcript).not.toContain('Redone: apply ConfigMap brush');
+  }));
+
 test('Undo names the change, offers Redo, and works after a reload', () =>
   withUser({}, async (user) => {
     await user.runs('undo');

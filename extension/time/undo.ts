@@ -8,10 +8,22 @@ export async function undo(app: App): Promise<void> {
   const result = await withReplay(app, 'Undoing', app.lab.call('undo', null));
   if (result === undefined) return;
   if (result.title === undefined) return void showInformation('There is no change to undo.');
-  const buttons = result.state.redo === undefined ? [] : ['Redo'];
+  const { redo: undone } = result.state;
+  const buttons = undone === undefined ? [] : ['Redo'];
   void showInformation(`Undone: ${result.title}. Your files have not changed.`, ...buttons).then((choice) => {
-    if (choice !== undefined) void vscode.commands.executeCommand('kubelab.redo');
+    if (choice !== undefined) void redoFromMessage(app, undone);
   });
+}
+
+/** A message can outlast further Undos, and its button must never bring back another change than the one it names. */
+async function redoFromMessage(app: App, named: string | undefined): Promise<void> {
+  const next = app.lab.state?.redo;
+  if (next !== undefined && next !== named) {
+    const choice = await showInformation(`Changes come back in order, and the next one is: ${next}.`, 'Redo That');
+    if (choice !== undefined) await redoFromMessage(app, next);
+    return;
+  }
+  await vscode.commands.executeCommand('kubelab.redo');
 }
 
 export async function redo(app: App): Promise<void> {

@@ -1,5 +1,5 @@
-// What the card lists below a result's sentence, always in this order: address, mistakes, questions, warnings, needs,
-// and what we assume.
+// What the card lists below a result's sentence: address, mistakes, questions, warnings, needs, and what we assume. In
+// a low card, whatever needs the user comes before the address.
 import { html, nothing, type TemplateResult } from 'lit';
 import { listed, upperFirst } from '../../lab-cluster/base/text/phrases.ts';
 import type { LineEdit, ProjectResult, ResultAddress, ResultFinding } from '../../lab-cluster/pictures/result-types.ts';
@@ -52,8 +52,11 @@ export function resultBody(folder: FolderResult, context: ResultContext): unknow
     );
   const isShort = !context.isTall && findings.length + context.others.length > 0;
   const same = html`<p><code>${command}</code> runs the same check in a terminal.</p>`;
-  return html`${again}${addressRows(result.addresses, isSettled && !isOutdated, context)}
+  const addresses = addressRows(result.addresses, isSettled && !isOutdated, context);
+  const isAddressFirst = isSettled || context.isTall;
+  return html`${again}${isAddressFirst ? addresses : nothing}
     ${findingsOf((type) => type === 'mistake')}${otherParts(context)}${findingsOf((type) => type !== 'mistake')}
+    ${isAddressFirst ? nothing : addresses}
     ${needsPart(result, isShort)}${assumedPart(result)}${isShort || isOutdated ? nothing : reportPart('terminal', same, 'quiet')}`;
 }
 

@@ -34,7 +34,7 @@ export function outcomeCaption(view: ViewData): Caption {
     own.some(({ key }) => key === workload),
   );
   if (rollout !== undefined && (waiting === undefined || waiting.key === rollout[0])) {
-    const text = `**${nameOf(rollout[0])}** is rolling out: ${rollout[1]}. Pods of the old version are round.`;
+    const text = `**${nameOf(rollout[0])}** is rolling out: ${rollout[1]}. Pods of the old version are grey.`;
     return { ...plainCaption, icon: 'clock', text };
   }
   if (waiting !== undefined) {

@@ -89,12 +89,15 @@ export class FolderResults implements vscode.Disposable {
     if (!lab.isRunning) return;
     const [saved] = (await lab.call('memo', { name: MEMO })) as readonly KeptResult[];
     if (saved === undefined || this.#kept !== undefined) return;
-    // A rewind may have gone back to before the Apply.
-    if (saved.revision > (lab.state?.revision ?? 0)) this.keep(undefined);
-    else {
+    if (saved.revision <= (lab.state?.revision ?? 0)) {
       this.#beginBasis(saved.isOvertaken === true);
-      this.#use(saved);
+      return this.#use(saved);
     }
+    // The cluster has gone back to before the Apply. After an Undo, the questions about the files are still open.
+    if (lab.state?.redo === undefined) return this.keep(undefined);
+    this.#beginBasis(true);
+    this.#use({ ...saved, revision: 0 });
+    this.#save();
   }
 
   #save(): void {

@@ -358,6 +358,18 @@ test.each([
   }),
 );
 
+test('after an Undo and a Redo, the result is out of date, and the files keep their problems', () =>
+  withUser({ files: { 'k8s/web.yaml': wrongSelector } }, async (user) => {
+    await user.runs('applySource', 'workspace');
+    await shownResult(user);
+    const problems = problemsIn(user, 'k8s/web.yaml');
+    expect(problems).not.toEqual([]);
+    await user.runs('undo');
+    await user.runs('redo');
+    await expect.poll(() => stateInPage(user).result?.isOvertaken).toBe(true);
+    expect(problemsIn(user, 'k8s/web.yaml')).toEqual(problems);
+  }));
+
 test('a rewind to before the Apply takes the result and its problems away', () =>
   withUser({ files: { 'k8s/web.yaml': wrongSelector } }, async (user) => {
     const revision = user.app.lab.state?.revision;

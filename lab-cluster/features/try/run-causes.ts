@@ -41,7 +41,12 @@ const diagnoses = defineWording({
   observed: ({ why, object }: { why: Why; object: KubeObject }) => ({
     text: why.short?.text ?? `${object.kind} ${object.metadata.name} had not finished when the simulation ended.`,
   }),
-  doubted: ({ why }: { why: Why }) => ({ text: `In the simulation, ${why.short?.text ?? why.text}` }),
+  doubted({ why: { short, text, cause }, object }: { why: Why; object: KubeObject }) {
+    // The two lines that disagree say more than the kubelet's message about a refused connection.
+    if (cause?.disagreement === undefined || short?.cause === undefined)
+      return { text: `In the simulation, ${short?.text ?? text}` };
+    return { text: `In the simulation, ${object.kind} ${object.metadata.name} ${short.state}: ${short.cause}.` };
+  },
   repairable: ({ why }: { why: Why }) => ({ advice: adviceForFiles(why) }),
   predicted: ({ object, isSure, mistake }: { object: KubeObject; isSure: boolean; mistake: Mistake }) => {
     const effect = isSure || mistake.outcome === 'can-hang' ? mistake.state : 'may fail';
@@ -173,7 +178,7 @@ function causeOf(trial: Trial, answer: Ruled): Omit<Found, 'objects'> {
   const question = isIgnoredByUser ? undefined : questionAbout(trial, answer);
   // A question must not read like a failure that a real cluster would surely have too.
   const isDoubted = state === 'uncertain' || state === 'incomplete';
-  const { text } = isDoubted ? diagnoses.doubted({ why }) : diagnoses.observed({ why, object });
+  const { text } = isDoubted ? diagnoses.doubted({ why, object }) : diagnoses.observed({ why, object });
   const identity = causeKeyOf(answer);
   const disagreement = disagreementIn(why.cause);
   if (disagreement !== undefined) {

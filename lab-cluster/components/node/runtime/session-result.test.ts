@@ -7,6 +7,8 @@ test.each([
   ['/bin/bash -l', true, 127, true],
   ['sudo -i', true, 1, true],
   ['tail -f /log', false, 130, true],
+  ['sh', true, 129, true],
+  ['git', false, 129, false],
   ['sh', true, 137, false],
   ['sh', false, 1, false],
   ['sh -c false', true, 1, false],
