@@ -35,6 +35,8 @@ export class EditorColumns implements vscode.Disposable {
   #windowPx = threeColumnsPx;
   /** New tabs that were not active yet. VS Code reports a new tab before it shows it. */
   readonly #newTabs = new WeakSet<vscode.Tab>();
+  /** The URIs of the files that the user has worked in, the latest last. */
+  readonly #visited = new Set<string>();
   #isArranging = false;
   #sharesPictureColumn = false;
   readonly #subscriptions = [
@@ -43,10 +45,24 @@ export class EditorColumns implements vscode.Disposable {
       this.#handleTabChange();
     }),
     vscode.window.tabGroups.onDidChangeTabGroups(() => this.#handleTabChange()),
+    vscode.window.onDidChangeActiveTextEditor(() => this.#noteVisit()),
   ];
 
   constructor(workspaceState: vscode.Memento) {
     this.#workspaceState = workspaceState;
+    this.#noteVisit();
+  }
+
+  /** The URIs of the files that the user has worked in, the latest first. */
+  recentFiles(): readonly string[] {
+    return [...this.#visited].reverse();
+  }
+
+  #noteVisit(): void {
+    const uri = vscode.window.activeTextEditor?.document.uri.toString();
+    if (uri === undefined || this.#isArranging) return;
+    this.#visited.delete(uri);
+    this.#visited.add(uri);
   }
 
   noteWindowWidth(px: number): void {

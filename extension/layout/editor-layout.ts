@@ -134,6 +134,7 @@ export class EditorLayout implements Layout {
   }
 
   leave(place: Scene['place']): Promise<void> {
+    const recentFiles = this.#services.columns.recentFiles();
     return this.#inTurn(async () => {
       const saved = this.#saved;
       if (saved !== undefined && (saved.tourSample !== undefined) !== (place === 'tour')) return;
@@ -149,7 +150,7 @@ export class EditorLayout implements Layout {
       if (saved === undefined || (open.length === 0 && place !== 'exam')) return this.#closeTerminal();
       const files = new Set(open.flatMap((tab) => (typeof tab === 'object' ? [tab.file] : [])));
       await this.#reach({
-        ...returningLayout(saved, files),
+        ...returningLayout(saved, files, recentFiles),
         isLeftover: leftovers(this.#services.extension, { saved }),
         resizes: true,
       });

@@ -26,6 +26,16 @@ test('the tabs keep their order, and the one that was in front is shown last', (
   expect(returningLayout(saved, new Set('ab')).groups).toEqual([[{ file: 'a' }, { file: 'b' }, { file: 'a' }]]);
 });
 
+test.each([
+  ['Home covered the files', undefined, 'a'],
+  ['another file was in front', { file: 'c' }, 'a'],
+  ['the cluster view was in front', 'cluster', 'cluster'],
+] as const)('the tab in front after a lesson, if %s before it', (_, front, expected) => {
+  const saved = { layout, groups: [{ ...group('a', 'b', 'c'), hasClusterView: true, front }] };
+  const [tabs] = returningLayout(saved, new Set('abc'), ['lesson', 'a', 'c']).groups;
+  expect(tabs?.at(-1)).toEqual(expected === 'cluster' ? expected : { file: expected });
+});
+
 test('a layout that release 0.31 has saved returns with its last file in front', () => {
   const saved = JSON.parse(`{"layout":{"orientation":0,"groups":[{"size":500},{"size":518}]},"groups":[
     {"files":["b","a"],"hasClusterView":false,"hasOtherTabs":true},{"files":[],"hasClusterView":true,"hasOtherTabs":false}]}`) as UserLayout;

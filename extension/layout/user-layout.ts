@@ -40,15 +40,27 @@ export function beforeTour(present: UserLayout, sample: string): UserLayout {
   return { layout: { orientation: 0, groups: [{ size: 0.45 }, { size: 0.55 }] }, groups, tourSample: sample };
 }
 
-/** Files that the user has closed meanwhile stay closed, and a group without tabs is left out. */
+/**
+ * Files that the user has closed meanwhile stay closed, and a group without tabs is left out. `recentFiles` begins with
+ * the file in which the user has worked last.
+ */
 export function returningLayout(
   { layout, groups }: UserLayout,
   openFiles: ReadonlySet<string>,
+  recentFiles: readonly string[] = [],
 ): { readonly grid: Grid; readonly groups: Groups<WantedTab> } {
-  const open = groups.map((group) => ({ ...group, files: group.files.filter((uri) => openFiles.has(uri)) }));
+  const open = groups
+    .map((group) => ({ ...group, files: group.files.filter((uri) => openFiles.has(uri)) }))
+    .map((group) => withRecentFront(group, recentFiles));
   const isKept = open.map((group, index) => hasMovableTabs(group) || (group.hasOtherTabs && index === 0));
   if (!isKept.includes(true)) return { grid: { orientation: 0, groups: [{ size: 1 }] }, groups: [[]] };
   return { grid: keptGrid(layout, isKept), groups: open.filter((_, index) => isKept[index]).map(wantedTabs) };
+}
+
+/** Home may have covered the files when the layout was saved, and the user may have turned to another one since. */
+function withRecentFront(group: UserGroup, recentFiles: readonly string[]): UserGroup {
+  const file = recentFiles.find((uri) => group.files.includes(uri));
+  return file === undefined || group.front === 'cluster' ? group : { ...group, front: { file } };
 }
 
 function hasMovableTabs({ files, hasClusterView }: UserGroup): boolean {

@@ -13,6 +13,7 @@ export function createArrangement(places: Places, showManual: Arrangement['manua
     columns: {
       forLesson: () => Promise.resolve(ViewColumn.One),
       forFiles: () => Promise.resolve(ViewColumn.Two),
+      recentFiles: () => [],
       besideFiles: () => Promise.resolve(ViewColumn.Two),
       forClusterView: () => ViewColumn.Beside,
       forRehearsal: () => ViewColumn.Beside,
