@@ -113,22 +113,22 @@ export function pageOf(
 
 /** Names what the candidate may have forgotten. */
 export function endQuestion(sitting: Sitting, dateMs: number): Question {
-  const numbers = (has: (task: SatTask) => boolean): string => {
-    const found = sitting.tasks.flatMap((task, index) => (has(task) ? [index + 1] : []));
-    return found.length === 0 ? '' : `${found.length === 1 ? 'task' : 'tasks'} ${found.join(', ')}`;
-  };
-  const [flagged, unseen] = [numbers(({ isFlagged }) => isFlagged), numbers(({ isSeen }) => !isSeen)];
-  const sentences = [
-    `You have ${counted(Math.floor((leftMsOf(sitting, dateMs) ?? 0) / 60_000), 'minute')} left.`,
-    flagged && `You have flagged ${flagged}.`,
-    unseen && `You haven’t opened ${unseen}.`,
-    'You cannot return to the tasks afterwards.',
-  ];
-  return {
-    message: 'End the exam and see your score?',
-    detail: sentences.filter(Boolean).join(' '),
-    action: 'End Exam',
-  };
+  const minutesLeft = Math.floor((leftMsOf(sitting, dateMs) ?? 0) / 60_000);
+  const flagged = tasksThat(sitting, ({ isFlagged }) => isFlagged);
+  const unseen = tasksThat(sitting, ({ isSeen }) => !isSeen);
+  const sentences = [`You have ${counted(minutesLeft, 'minute')} left.`];
+  if (flagged !== undefined) sentences.push(`You have flagged ${flagged}.`);
+  if (unseen !== undefined) sentences.push(`You haven’t opened ${unseen}.`);
+  sentences.push('You cannot return to the tasks afterwards.');
+  return { message: 'End the exam and see your score?', detail: sentences.join(' '), action: 'End Exam' };
+}
+
+/** Such as `tasks 2, 5`. Undefined if there are none. */
+function tasksThat({ tasks }: Sitting, matches: (task: SatTask) => boolean): string | undefined {
+  const numbers = tasks.flatMap((task, index) => (matches(task) ? [index + 1] : []));
+  if (numbers.length === 0) return undefined;
+  const noun = numbers.length === 1 ? 'task' : 'tasks';
+  return `${noun} ${numbers.join(', ')}`;
 }
 
 function gradedOf({ file: _, results, problem, ...task }: SatTask, lessons: readonly CourseEntry[]): GradedTask {

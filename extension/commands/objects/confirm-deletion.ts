@@ -25,18 +25,27 @@ export function deletionQuestion(
   dependents: readonly ObjectRef[],
   source?: string,
 ): Question {
-  const [only] = refs;
-  const isOne = only !== undefined && refs.length === 1;
-  const what = isOne ? title(only) : `${refs.length} objects`;
-  const named = dependents.slice(0, maxNamed).map(title);
-  const more = dependents.length > maxNamed ? [`and ${dependents.length - maxNamed} more`] : [];
-  const where = isOne ? [`It will be removed from ${placeOf(only)}.`] : [];
-  const along = dependents.length === 0 ? [] : [`Deleted along with ${isOne ? 'it' : 'them'}:`, ...named, ...more];
+  const [only, another] = refs;
+  if (only !== undefined && another === undefined) {
+    return {
+      message: `Delete ${title(only)}?`,
+      detail: [`It will be removed from ${placeOf(only)}.`, ...dependentLines('it', dependents)].join('\n'),
+      action: `Delete ${kindOf(only)}`,
+    };
+  }
+  const ofSource = source === undefined ? '' : ` of ${source}`;
   return {
-    message: `Delete ${what}${isOne || source === undefined ? '' : ` of ${source}`}?`,
-    detail: [...where, ...along].join('\n'),
-    action: isOne ? `Delete ${kindOf(only)}` : `Delete ${refs.length} Objects`,
+    message: `Delete ${refs.length} objects${ofSource}?`,
+    detail: dependentLines('them', dependents).join('\n'),
+    action: `Delete ${refs.length} Objects`,
   };
+}
+
+function dependentLines(owners: 'it' | 'them', dependents: readonly ObjectRef[]): readonly string[] {
+  if (dependents.length === 0) return [];
+  const lines = [`Deleted along with ${owners}:`, ...dependents.slice(0, maxNamed).map(title)];
+  if (dependents.length > maxNamed) lines.push(`and ${dependents.length - maxNamed} more`);
+  return lines;
 }
 
 function title(ref: ObjectRef): string {

@@ -10,9 +10,9 @@ export const rewind = defineMethod({
   /** With `fork`, a bookmark keeps the present. */
   params: { ...goal, eventCount: optional(amount), fork: optional(flag) },
   async run(lab, { eventCount, fork = false, ...point }) {
-    await lab
-      .feature(TimeTravel)
-      .rewind(eventCount === undefined ? goalOf(point) : { eventCount }, fork ? 'fork' : undefined);
+    const end = eventCount === undefined ? goalOf(point) : { eventCount };
+    const cause = fork ? 'fork' : undefined;
+    await lab.feature(TimeTravel).rewind(end, cause);
     return lab.state();
   },
 });
