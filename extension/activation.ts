@@ -37,6 +37,7 @@ import { createReturningTerminal } from './lab/returning-terminal.ts';
 import { ServiceAddresses } from './lab/service-addresses.ts';
 import { type Arrangement, CourseLoader, type LoadCourse } from './lessons/course-loader.ts';
 import { createLinkLoader } from './links/link-loader.ts';
+import { WorkNotes } from './links/work-notes.ts';
 import { registerLinkHandler } from './links/uri-handler.ts';
 import { createLog } from './log.ts';
 import { registerTerminalLinks } from './manual/manual-link.ts';
@@ -120,7 +121,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     layout: createLayoutLoader(() => app, arrangement),
     rehearsals: createRehearsalLoader(() => app),
     links: () => links(),
-    sentManifests: new Emitter(),
+    work: new WorkNotes({ lab, terminals, sentManifests: editor.sentManifests }),
     log: (...lines) => log.append(...lines),
     showLog: () => log.show(),
     logTerminals: new LogTerminals({ ...cluster, extension, terminals }),
@@ -161,7 +162,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     explorer,
     selection,
     ...createViews(app, files),
-    vscode.Disposable.from(manifests, app.logTerminals, registerLinkHandler()),
+    vscode.Disposable.from(manifests, app.work, app.logTerminals, registerLinkHandler()),
     ...(arrangement === undefined ? [createReturningTerminal(app)] : []),
     ...registerCommands(app, commands),
   );
@@ -228,7 +229,8 @@ function createCoreServices(extension: vscode.ExtensionContext, app: () => App, 
   const clusterIsBack: Promise<void> = untilClusterIsBack(activities.continued, lab, store);
   const cluster = { lab, activities, secrecy, keeper, starter, api, mapper, store, addresses, clusterIsBack };
   const editor = { kubernetes, reader, manifests, refusals, documents, liveFiles, diffs, columns, clusterView };
-  return { cluster, editor: { ...editor, appliedFiles }, files, log };
+  const sentManifests: App['sentManifests'] = new Emitter();
+  return { cluster, editor: { ...editor, appliedFiles, sentManifests }, files, log };
 }
 
 function explorerOf(app: App) {

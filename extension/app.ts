@@ -23,6 +23,7 @@ import type { ServiceAddresses } from './lab/service-addresses.ts';
 import type { CourseLoader } from './lessons/course-loader.ts';
 import type { SentManifests } from './lessons/services.ts';
 import type { LinkSupport } from './links/link-support.ts';
+import type { WorkNotes } from './links/work-notes.ts';
 import type { ManualPanel } from './manual/manual-panel.ts';
 import type { Question } from './notifications.ts';
 import type { LogTerminals } from './pods/log-terminals.ts';
@@ -101,6 +102,7 @@ export interface App {
   rehearsals(): Record<'rehearse' | 'rehearseUpgrade', (clicked: unknown, selected: unknown) => Promise<void>>;
   /** Loads them at the first call. */
   links(): LinkSupport;
+  readonly work: WorkNotes;
   /** Fires after the editor has applied or deleted manifests. */
   readonly sentManifests: Emitter<SentManifests>;
   /** Appends lines to the output channel. Commands log themselves as the equivalent kubectl command. */

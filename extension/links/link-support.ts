@@ -54,12 +54,12 @@ export interface MadeLink {
 
 /** What the user has done with the running cluster. */
 export interface Work {
-  commands: readonly {
+  readonly commands: readonly {
     readonly line: string;
     readonly timeUs: number;
     /** What the editor has sent. */
     readonly file?: vscode.Uri | undefined;
   }[];
   /** What the programs in terminals have used, and the files of an opened link. */
-  paths: readonly (UsedPaths & { readonly timeUs: number })[];
+  readonly paths: readonly (UsedPaths & { readonly timeUs: number })[];
 }

@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { EXTENSION_ID } from '../extension-id.ts';
+import { readLink } from '../../lab-cluster/features/links/link-text.ts';
 import { smallTasks } from '../../lab-cluster/testing/exam/small-tasks.ts';
 import { linksWithBadFiles, linkWith } from '../../lab-cluster/testing/sessions/bad-links.node.ts';
 import { configMapText } from '../test/manifests.ts';
@@ -62,6 +63,22 @@ test('a link takes only the files that its commands name, and opens from a file'
     },
   );
 });
+
+test('a link lacks an undone command with its file, and has both again after Redo', () =>
+  withUser({ files }, async (user) => {
+    const shared = async () => {
+      await user.answers('Copy Link').runs('shareLink');
+      const address = [...user.transcript.matchAll(/clipboard: (\S+)/g)].at(-1)?.[1] ?? '';
+      const link = readLink(address);
+      return { commands: link.commands, files: Object.keys(link.files) };
+    };
+    await user.runs('applyFile', user.uri('paint.yaml'));
+    await user.waits(1);
+    await user.runs('undo');
+    expect(await shared()).toEqual({ commands: [], files: [] });
+    await user.runs('redo');
+    expect(await shared()).toEqual({ commands: ['kubectl apply -f paint.yaml'], files: ['paint.yaml'] });
+  }));
 
 test('a link follows the working folder of the shell, and names a file that it cannot find', () =>
   withUser(

@@ -13,7 +13,7 @@ import { vscode } from '../vscode.ts';
 import { createEditorScreen } from './editor-screen.ts';
 import { allowedFiles, checkFileNames, filesToShare } from './link-files.ts';
 import { describeLink, openedText, printable } from './link-sentences.ts';
-import type { LinkScreen, LinkSupport, MadeLink, Work } from './link-support.ts';
+import type { LinkScreen, LinkSupport, MadeLink } from './link-support.ts';
 import { LinkVisit } from './link-visit.ts';
 
 const filters = { 'Kubelab links': ['kubelab-link'] };
@@ -21,12 +21,10 @@ const filters = { 'Kubelab links': ['kubelab-link'] };
 export class Links implements LinkSupport {
   screen: LinkScreen;
   readonly #app: App;
-  readonly #work: Work;
   readonly #visit: LinkVisit;
 
-  constructor(app: App, work: Work) {
+  constructor(app: App) {
     this.#app = app;
-    this.#work = work;
     this.screen = createEditorScreen(app);
     this.#visit = new LinkVisit(app, () => this.screen);
     app.extension.subscriptions.push(this.#visit);
@@ -37,7 +35,8 @@ export class Links implements LinkSupport {
     if (!(await app.ensureCluster())) return undefined;
     const { heldUs: timeUs, box } = app.clusterView.shown;
     const isShared = (action: { readonly timeUs: number }): boolean => timeUs === undefined || action.timeUs <= timeUs;
-    const used = { commands: this.#work.commands.filter(isShared), paths: this.#work.paths.filter(isShared) };
+    const work = app.work.current;
+    const used = { commands: work.commands.filter(isShared), paths: work.paths.filter(isShared) };
     const commands = used.commands.map(({ line }) => line.slice(0, LINK_LIMITS.commandCharacters));
     const { leftOut, ...files } = await filesToShare(app, used, this.screen);
     try {
@@ -102,9 +101,9 @@ export class Links implements LinkSupport {
 
   async #showLink(link: Link, outcome: LabMethods['openLink']['result'], files: LearnerFiles): Promise<void> {
     const app = this.#app;
-    this.#work.commands = link.commands.map((line) => ({ line, timeUs: 0 }));
+    const commands = link.commands.map((line) => ({ line, timeUs: 0 }));
     const paths = Object.keys(link.files).map((path) => ({ path, folders: 'none' as const }));
-    this.#work.paths = [{ folder: host.uriOf(files.folder), paths, timeUs: 0 }];
+    app.work.replace({ commands, paths: [{ folder: host.uriOf(files.folder), paths, timeUs: 0 }] });
     const { text, isWarning } = openedText(outcome, app.lab.state);
     const printed = outcome.type === 'script' ? [printable(outcome.output)] : [];
     app.log('', '# A shared link', ...link.commands.map((line) => `$ ${printable(line)}`), ...printed, text);

@@ -5,10 +5,12 @@ import { vscode } from '../vscode.ts';
 import { withReplay } from './travel.ts';
 
 export async function undo(app: App): Promise<void> {
+  const work = app.work.current;
   const result = await withReplay(app, 'Undoing', app.lab.call('undo', null));
   if (result === undefined) return;
   if (result.title === undefined) return void showInformation('There is no change to undo.');
   const { redo: undone } = result.state;
+  if (undone !== undefined) app.work.keepForRedo(work);
   const buttons = undone === undefined ? [] : ['Redo'];
   void showInformation(`Undone: ${result.title}. Your files have not changed.`, ...buttons).then((choice) => {
     if (choice !== undefined) void redoFromMessage(app, undone);
@@ -30,6 +32,7 @@ export async function redo(app: App): Promise<void> {
   const result = await withReplay(app, 'Redoing', app.lab.call('redo', null));
   if (result === undefined) return;
   if (result.redone === undefined) return void showInformation('There is nothing to redo.');
+  app.work.redo();
   const { title, note = '' } = result.redone;
   void showInformation(`Redone: ${title}. ${note}`.trim());
 }

@@ -24,6 +24,16 @@ export function saveRecords(kernel: Kernel, pods: readonly Pod[]): Readonly<Reco
   };
 }
 
+/**
+ * A record can hold words of a container's files, which no screen shows because they may be secret. So a state for
+ * other people keeps only the containers that have none. For the others, the judge says that the records are lost.
+ */
+export function withoutRecordedTexts(files: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  const { [PROCESS_RECORDS]: text, ...others } = files;
+  const empty = [...listsIn<ProcessRecords>(text, 'type')].filter(([, records]) => records.length === 0);
+  return { ...others, ...fileOf(PROCESS_RECORDS, empty) };
+}
+
 export function loadRecords(kernel: Kernel, files: Readonly<Record<string, string>>): void {
   restoreProcessRecords(kernel, listsIn<ProcessRecords>(files[PROCESS_RECORDS], 'type'));
   restoreStandIns(kernel, listsIn<readonly SourceRead[]>(files[STAND_INS_READ], 'name'));

@@ -2,6 +2,7 @@
 import { RELEASE } from '../../base/release.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { withoutLogs } from '../../cluster/saved/saved-logs.ts';
+import { withoutRecordedTexts } from '../../cluster/saved/saved-records.ts';
 import type { SavedState } from '../../cluster/saved/saved-state.ts';
 import { type PackedState, packState, VolumesTooLarge } from '../../cluster/saved/volumes/packed-state.ts';
 import { historyOptionsOf, inputEntry } from '../../cluster/time/session-format.ts';
@@ -98,7 +99,8 @@ function withLogsIfTheyFit(content: Content, write: (content: Content) => Writte
 }
 
 function packed(state: SavedState): PackedState {
-  return packState(state, { maxCharacters: LINK_LIMITS.unpackedBytes });
+  const files = withoutRecordedTexts(state.files);
+  return packState({ ...state, files }, { maxCharacters: LINK_LIMITS.unpackedBytes });
 }
 
 /** The keys are in the order of the dictionary, so that copies from it are long. */
