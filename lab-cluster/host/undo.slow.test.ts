@@ -4,31 +4,36 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { TypedLab } from '../testing/sessions/typed-lab.ts';
+import { Keeper } from './keeper.ts';
 import { openSavedFolder } from './node/disk/saved-folder.ts';
 
 const WEB = `kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80
   kubectl rollout status deployment/web; sleep 1`;
 const NAMES = 'kubectl get configmaps -o name | grep -v root-ca | xargs echo';
+const LESSON = `title: T
+start: kubectl create configmap given
+tasks: [{ title: T, goals: [{ title: G, object: configmap/done }], solution: kubectl create configmap done }]`;
 
+const startLesson = (lab: TypedLab) => lab.call('startLesson', { folder: { 'lesson.yaml': LESSON } });
 const undo = async (lab: TypedLab) => (await lab.call('undo', null)).title;
 const redo = async (lab: TypedLab) => (await lab.call('redo', null)).redone?.title;
 const create = (lab: TypedLab, name: string) => lab.type(`sleep 1; kubectl create configmap ${name}; sleep 2`);
 
 /** Each call reloads the window. */
-function windows(): () => Promise<TypedLab> {
+function windows(start = (lab: TypedLab): Promise<unknown> => lab.call('start', { workers: 2, paused: true })) {
   const dir = mkdtempSync(path.join(tmpdir(), 'kubelab-undo-'));
   let open: TypedLab | undefined;
   onTestFinished(async () => {
     await open?.call('unkeep', null);
     rmSync(dir, { recursive: true, force: true });
   });
-  return async () => {
+  return async (): Promise<TypedLab> => {
     await open?.call('unkeep', null);
     open = new TypedLab({
       openSaved: (request, report) => Promise.resolve(openSavedFolder({ ...request, dir }, report)),
     });
     await open.call('keep', { dir: 'cluster', holder: 'window' });
-    await open.call('start', { workers: 2, paused: true });
+    await start(open);
     return open;
   };
 }
@@ -131,4 +136,64 @@ test('Redo keeps the timeline that it leaves, and many Undos push out no other b
   }
   expect(lab.bookmarks.filter(({ name }) => name.startsWith('Before redo')).length).toBeGreaterThan(5);
   expect(lab.bookmarks.map(({ id }) => id)).toContain(left?.id);
+});
+
+test.each(['undo', 'undoInLesson'] as const)(
+  'in a lesson, %s passes over a curl, and keeps the set-up',
+  async (method) => {
+    const lab = new TypedLab();
+    await startLesson(lab);
+    lab.type(WEB);
+    create(lab, 'a');
+    lab.type('kubectl exec deploy/web -- curl -s web');
+    await lab.call(method, null);
+    expect(lab.type(NAMES)).toBe('configmap/given');
+    for (let round = 0; round < 3; round++) await lab.call(method, null);
+    expect(lab.cluster.objectAt('deployments/default/web')).toBeUndefined();
+    expect(lab.type(NAMES)).toBe('configmap/given');
+  },
+);
+
+test('in a lesson, there is no Redo, and Undo stops at a reload', async () => {
+  const reload = windows(startLesson);
+  const first = await reload();
+  create(first, 'a');
+  create(first, 'b');
+  expect(await undo(first)).toBe('create ConfigMap b');
+  expect(await redo(first)).toBeUndefined();
+  const second = await reload();
+  expect(await undo(second)).toBeUndefined();
+  expect(second.type(NAMES)).toBe('configmap/a configmap/given');
+});
+
+test('the faults of a cluster that an earlier release has continued are no changes', async () => {
+  const reload = windows();
+  const first = await reload();
+  first.type('kubelab fault apply switch-off node-2');
+  create(first, 'a');
+  const second = await reload();
+  second.wait(5);
+  // Those releases didn't note with which inputs a cluster has started.
+  second.host.lab.feature(Keeper).memos.delete('boots');
+  const third = await reload();
+  expect(await undo(third)).toBe('create ConfigMap a');
+  expect(third.cluster.faults.active).toHaveLength(1);
+});
+
+test('with a full log, Undo says that it cannot go back, and takes back no older change', async () => {
+  const lab = await TypedLab.start({}, { clusterOptions: { inputLimit: { count: 3, bytes: 1e9 } } });
+  for (const name of ['a', 'b', 'c', 'd', 'e']) create(lab, name);
+  await expect(undo(lab)).rejects.toThrow('the cluster logged only its first 3 inputs');
+  expect(lab.type(NAMES)).toBe('configmap/a configmap/b configmap/c configmap/d configmap/e');
+});
+
+test('Redo still works after the cluster has got its history back from before a reload', async () => {
+  const reload = windows();
+  const first = await reload();
+  create(first, 'a');
+  await undo(first);
+  const second = await reload();
+  await second.call('undoRestart', null);
+  expect(await redo(second)).toBe('create ConfigMap a');
+  expect(second.type(NAMES)).toBe('configmap/a');
 });

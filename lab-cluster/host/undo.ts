@@ -63,6 +63,12 @@ export class Undo implements LabFeature {
     if (added.length > 0 && undoableChange(cluster, added) !== undefined) this.#memos.delete('undone');
   }
 
+  /** The user's last change since the cluster started or was reloaded. A lesson's Undo takes back the same one. */
+  get lastOwnChange(): UndoableChange | undefined {
+    const { cluster, options } = this.#lab;
+    return undoableChange(cluster, this.#ownInputs(cluster.inputs, options));
+  }
+
   /** Returns the title of the change, or undefined if there is none. */
   async undo(): Promise<string | undefined> {
     const change = await this.#time.alone(() => this.#lastChange());
@@ -141,8 +147,7 @@ export class Undo implements LabFeature {
 
   /** The actions before a reload are only in the log of inputs, so they are run again to learn their names. */
   async #lastChange(): Promise<UndoableChange | undefined> {
-    const { cluster, options } = this.#lab;
-    const own = undoableChange(cluster, this.#ownInputs(cluster.inputs, options));
+    const own = this.lastOwnChange;
     // A lesson knows where its task begins only in the running timeline.
     if (own !== undefined || this.#isInLesson) return own;
     const { past } = this.#lab.feature(Keeper);

@@ -10,6 +10,8 @@ export interface UndoableChange {
   /** Such as `delete web`. */
   readonly title: string;
   readonly atUs: Micros;
+  /** That of its first input. Undefined if the log was full by then. */
+  readonly eventCount: number | undefined;
 }
 
 const MAX_ACTIONS = 500;
@@ -24,12 +26,13 @@ const CHANGING_INPUTS: ReadonlySet<Input['type']> = new Set([
   'controlPlane',
   'worker',
 ]);
-/** Undo takes these back too. A lesson leaves them to its reset. */
+/** Undo takes these back too, but they delete no object. */
 const RARE_INPUTS: ReadonlySet<Input['type']> = new Set(['login', 'etcd', 'backup']);
 
 /** `own`: the logged inputs that came from the user. */
 export function undoableChange(cluster: Cluster, own: readonly LoggedInput[]): UndoableChange | undefined {
-  const instants = new Set(own.filter(({ input }) => isUndoable(input)).map(({ atUs }) => atUs));
+  const undoable = own.filter(({ input }) => isUndoable(input));
+  const instants = new Set(undoable.map(({ atUs }) => atUs));
   const logEndUs = cluster.inputsEndUs ?? Number.POSITIVE_INFINITY;
   const actions = cluster.actions(MAX_ACTIONS).filter(({ startUs }) => instants.has(startUs) || startUs >= logEndUs);
   const atUs = actions.find((action) => hasChanged(cluster, action))?.startUs;
@@ -38,7 +41,8 @@ export function undoableChange(cluster: Cluster, own: readonly LoggedInput[]): U
   // No time passes between the commands to a paused cluster, so they are taken back together.
   const together = actions.filter((action) => action.startUs === atUs && hasChanged(cluster, action));
   const titles = together.map(({ title }) => title);
-  return { title: titles.toReversed().join(', '), atUs };
+  const eventCount = undoable.find((input) => input.atUs === atUs)?.eventCount;
+  return { title: titles.toReversed().join(', '), atUs, eventCount };
 }
 
 export function isUndoable(input: Input): boolean {
@@ -55,8 +59,9 @@ export function mayChange(input: Input): boolean {
 }
 
 /** A push reaches no API server, so it is no action. */
-function pushIn({ input, atUs }: LoggedInput): readonly UndoableChange[] {
-  return input.type === 'registry' && input.change === 'push' ? [{ title: `push ${input.name}`, atUs }] : [];
+function pushIn({ input, atUs, eventCount }: LoggedInput): readonly UndoableChange[] {
+  if (input.type !== 'registry' || input.change !== 'push') return [];
+  return [{ title: `push ${input.name}`, atUs, eventCount }];
 }
 
 /** `kubectl exec … -- curl`. A script with further commands may change something. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Input, LoggedInput } from '../../cluster/cluster-types.ts';
 import { type Interaction, lengthOf, withInteraction } from './interactions.ts';
-import { lastChange } from './last-change.ts';
+import { lastCommand } from './losses/commands.ts';
 
 const output = (text: string, eventCount = 1): Interaction => ({ type: 'output', text, eventCount });
 const request = (body: string): Interaction => ({
@@ -70,7 +70,7 @@ describe('the interactions of a task', () => {
   });
 });
 
-describe('the last change', () => {
+describe('the command that may have deleted an object', () => {
   const api = (method: string, path = '/pods', query = {}): Input =>
     ({ type: 'api', request: { method, path, query } }) as Input;
   const connect = (path: string): Input => ({ type: 'connect', session: 1, request: { method: 'POST', path } });
@@ -87,11 +87,11 @@ describe('the last change', () => {
     [{ type: 'kill', process: 'etcd-0' } as Input, true],
     [{ type: 'close', stream: 1 } as Input, false],
   ])('can be %j: %s', (input, isChange) => {
-    expect(lastChange([logged(input)], 5) !== undefined).toBe(isChange);
+    expect(lastCommand([logged(input)], 5) !== undefined).toBe(isChange);
   });
 
   test('is the first of the requests that follow each other within 300 ms, and none before the task', () => {
     const inputs = [0, 300_001, 600_001, 900_001].map((atUs) => logged(api('POST'), atUs));
-    expect([lastChange(inputs, 0), lastChange(inputs, 6)]).toEqual([inputs[1], undefined]);
+    expect([lastCommand(inputs, 0), lastCommand(inputs, 6)]).toEqual([inputs[1], undefined]);
   });
 });

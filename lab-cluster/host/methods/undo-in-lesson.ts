@@ -2,18 +2,17 @@
 // there is none.
 import { LessonFeed } from '../lesson-feed.ts';
 import { Spares } from '../spares/spares.ts';
-import { lastChange } from '../../features/course/last-change.ts';
+import { Undo } from '../undo.ts';
 import { defineMethod } from './method.ts';
 
 export const undoInLesson = defineMethod({
   name: 'undoInLesson',
   params: {},
   run(lab) {
-    const { inputs, inputsEndUs } = lab.cluster;
-    if (inputsEndUs !== undefined)
+    if (lab.cluster.inputsEndUs !== undefined)
       throw new Error('the history of this cluster is too long for an undo: reset the lesson');
     const { loss, progress } = lab.feature(LessonFeed);
-    const eventCount = loss?.at ?? lastChange(inputs, progress.startedAt)?.eventCount;
+    const eventCount = loss?.at ?? lab.feature(Undo).lastOwnChange?.eventCount;
     if (eventCount === undefined) return false;
     const wasWaiting = progress.waitsForAnswer;
     lab.replaceCluster(lab.feature(Spares).replayTo({ eventCount }));

@@ -1,5 +1,5 @@
 // Decides where spare clusters wait: before the points to which a user is likely to go back.
-import { lastChange } from '../../features/course/last-change.ts';
+import { undoableChange } from '../../cluster/time/undoable-change.ts';
 import type { Cluster } from '../../index.ts';
 
 /** A replay of this many events takes less than a tenth of a second. An idle cluster needs some minutes for them. */
@@ -19,16 +19,18 @@ const LIMITS = { nodes: 20, pods: 200, inputs: 50_000, archiveBytes: 32 * 1024 *
  * of the learner, if a lesson runs.
  */
 export function spareGoals(cluster: Cluster, firstEvent: number, lessonStart: number | undefined): readonly number[] {
-  const { inputs } = cluster;
-  const last = lastChange(inputs, lessonStart ?? 0);
-  const earlier = last && lessonStart !== undefined ? inputs.filter((input) => input.eventCount < last.eventCount) : [];
-  const secondLast = lastChange(earlier, lessonStart ?? 0);
+  const own = cluster.inputs.filter(({ eventCount }) => eventCount >= (lessonStart ?? 0));
+  const changeBefore = (end: number): number | undefined =>
+    undoableChange(
+      cluster,
+      own.filter(({ eventCount }) => eventCount < end),
+    )?.eventCount;
+  const last = changeBefore(Number.POSITIVE_INFINITY);
+  const secondLast = last === undefined || lessonStart === undefined ? undefined : changeBefore(last);
   const following = followingGoal(cluster);
   const length = following - firstEvent;
   const thirds = length < LONG_EVENTS ? [] : [2, 1].map((count) => firstEvent + Math.floor((count * length) / 3));
-  return [last && last.eventCount - 1, following, secondLast && secondLast.eventCount - 1, ...thirds].filter(
-    (goal) => goal !== undefined,
-  );
+  return [last && last - 1, following, secondLast && secondLast - 1, ...thirds].filter((goal) => goal !== undefined);
 }
 
 /** The goal of the spare that follows the running cluster. */

@@ -2,7 +2,7 @@
 import { findKind } from '../../../api/registry.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
-import { lastChange } from '../last-change.ts';
+import { lastCommand } from './commands.ts';
 import type { Progress } from '../progress.ts';
 import type { SavedDeletion } from '../saved-attempts.ts';
 
@@ -77,7 +77,7 @@ export class Deletions {
 
   #add(object: string, deleted: KubeObject, task: number): void {
     const { cluster, lesson, startedAt, conduct } = this.#progress;
-    const at = lastChange(cluster.inputs, startedAt)?.eventCount;
+    const at = lastCommand(cluster.inputs, startedAt)?.eventCount;
     if (at === undefined) return;
     const { solution = '', question } = lesson.tasks[task] ?? {};
     const planned = `${solution}\n${question?.outcome ?? ''}`.match(/^[^#\n]*\bdelete\b.*/gm) ?? [];

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { type ReplayEnd, replaySteps } from '../../../cluster/time/replay.ts';
 import type { SavedDisk } from '../../computer/saved-disk.ts';
-import { nextChange } from '../last-change.ts';
+import { nextCommand } from './commands.ts';
 import type { Lesson } from '../lesson.ts';
 import { LessonRun, startHeadless, strict, WAIT_LIMIT_US } from '../lesson-run.ts';
 import type { Progress } from '../progress.ts';
@@ -57,7 +57,7 @@ export function* findLoss(
   const places = [...new Set(deletions.map(({ at }) => at))].filter((at) => at !== BEFORE_RELOAD);
   for (const at of new Set([...places.slice(1 - MAX_COMMANDS).reverse(), ...places.slice(0, 1)])) {
     if (!(yield* isSolvableAt(at))) continue;
-    return (yield* isSolvableAt(nextChange(inputs, at)?.eventCount ?? now))
+    return (yield* isSolvableAt(nextCommand(inputs, at)?.eventCount ?? now))
       ? []
       : deletions.filter((each) => each.at === at);
   }

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { type Check, checksIn, type World } from '../check.ts';
 import { testCheck } from '../checks/registry.ts';
-import { lastChange } from '../last-change.ts';
+import { lastCommand } from './commands.ts';
 import type { Progress } from '../progress.ts';
 import type { SavedDeletion } from '../saved-attempts.ts';
 import type { Selection } from '../selection.ts';
@@ -130,7 +130,7 @@ export class LossWatch {
   #changeBefore(place: number): number | undefined {
     const { cluster, startedAt } = this.progress;
     const earlier = cluster.inputs.filter(({ eventCount }) => eventCount <= place);
-    return cluster.inputsEndUs === undefined ? lastChange(earlier, startedAt)?.eventCount : undefined;
+    return cluster.inputsEndUs === undefined ? lastCommand(earlier, startedAt)?.eventCount : undefined;
   }
 }
 

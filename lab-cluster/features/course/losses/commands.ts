@@ -1,18 +1,19 @@
-// Finds the learner's last change in the inputs of a cluster, for an undo.
-import type { LoggedInput } from '../../cluster/cluster-types.ts';
-import { splitActionMark } from '../../api/shared/requests/action-mark.ts';
-import { mayChange } from '../../cluster/time/undoable-change.ts';
+// Divides the inputs of a cluster into the learner's commands, to find the one that has deleted an object. Any command
+// that may have done so counts, because this is asked while it runs. Which change Undo takes back is another question.
+import type { LoggedInput } from '../../../cluster/cluster-types.ts';
+import { splitActionMark } from '../../../api/shared/requests/action-mark.ts';
+import { mayChange } from '../../../cluster/time/undoable-change.ts';
 
 /** Inputs that follow each other within this time count as one command, also without a mark. */
 const ONE_COMMAND_US = 300_000;
 
-/** Returns the first input of the last command that changed something, from the event `since` on. */
-export function lastChange(inputs: readonly LoggedInput[], since: number): LoggedInput | undefined {
+/** Returns the first input of the last command that may have changed something, from the event `since` on. */
+export function lastCommand(inputs: readonly LoggedInput[], since: number): LoggedInput | undefined {
   return commandsFrom(inputs, since).at(-1);
 }
 
 /** The same for the command that follows the one at the event `at`. */
-export function nextChange(inputs: readonly LoggedInput[], at: number): LoggedInput | undefined {
+export function nextCommand(inputs: readonly LoggedInput[], at: number): LoggedInput | undefined {
   return commandsFrom(inputs, at)[1];
 }
 
