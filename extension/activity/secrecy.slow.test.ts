@@ -1,5 +1,6 @@
 // Goes through every command, to see which of them a drill, an open question and a mock exam refuse.
 import { expect, test, vi } from 'vitest';
+import type { Command } from '../commands/command.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import { hides } from '../test/stand-in/secrets.ts';
 import type { User } from '../test/stand-in/user.ts';
@@ -11,7 +12,7 @@ const NAMING_CAUSES = ['previewApplication', 'previewSource', 'rehearse', 'rehea
 async function commandsThat(outcome: 'run' | 'are refused', user: User): Promise<readonly string[]> {
   const names: string[] = [];
   for (const command of user.app.commands) {
-    const run = vi.spyOn(command, 'run').mockImplementation(() => undefined);
+    const run = vi.spyOn(command as Command, 'run').mockImplementation(() => undefined);
     const name = command.id.replace('kubelab.', '');
     await user.quietly(() => user.runs(name, 'an argument'));
     if (run.mock.calls.length > 0 === (outcome === 'run')) names.push(name);

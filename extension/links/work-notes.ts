@@ -1,15 +1,24 @@
 // Notes the user's commands, and the files that they name, for a later link. The notes follow the cluster through a
 // rewind, an Undo and a Redo.
-import type { App } from '../app.ts';
+import type { Emitter } from '../lab/emitter.ts';
+import type { LabClient } from '../lab/lab-client.ts';
+import type { SentManifests } from '../lessons/services.ts';
+import type { Terminals } from '../terminal/terminals.ts';
 import { vscode } from '../vscode.ts';
 import type { Work } from './link-support.ts';
+
+interface Sources {
+  readonly lab: LabClient;
+  readonly terminals: Terminals;
+  readonly sentManifests: Emitter<SentManifests>;
+}
 
 const MAX_COMMANDS = 500;
 /** A line with a loop reports its paths in several parts. */
 const MAX_PATH_REPORTS = 5000;
 
 export class WorkNotes implements vscode.Disposable {
-  readonly #lab: App['lab'];
+  readonly #lab: LabClient;
   readonly #ofRunningLines = new WeakSet<Work['paths'][number]>();
   readonly #subscriptions: vscode.Disposable;
   #commands: Work['commands'] = [];
@@ -17,7 +26,7 @@ export class WorkNotes implements vscode.Disposable {
   /** The notes before each Undo, the newest last. */
   #undone: Work[] = [];
 
-  constructor({ lab, terminals, sentManifests }: Pick<App, 'lab' | 'terminals' | 'sentManifests'>) {
+  constructor({ lab, terminals, sentManifests }: Sources) {
     this.#lab = lab;
     this.#subscriptions = vscode.Disposable.from(
       terminals.onLine(({ line }) => this.#endLine(line)),

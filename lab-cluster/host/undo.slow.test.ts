@@ -181,7 +181,7 @@ test('the faults of a cluster that an earlier release has continued are no chang
 });
 
 test('with a full log, Undo says that it cannot go back, and takes back no older change', async () => {
-  const lab = await TypedLab.start({}, { clusterOptions: { inputLimit: { count: 3, bytes: 1e9 } } });
+  const lab = await TypedLab.start({}, { historyLimits: { inputLimit: { count: 3, bytes: 1e9 } } });
   for (const name of ['a', 'b', 'c', 'd', 'e']) create(lab, name);
   await expect(undo(lab)).rejects.toThrow('the cluster logged only its first 3 inputs');
   expect(lab.type(NAMES)).toBe('configmap/a configmap/b configmap/c configmap/d configmap/e');
