@@ -171,6 +171,11 @@ export class Activities implements Subscription {
     return needsCourse(to) ? this.#parts.resumeInCourse(to, options) : { to, mode: 'resume' };
   }
 
+  /** Where Leave leads from a link or a rehearsal. If the earlier lesson is gone, the window has no cluster. */
+  async wayBack(before: Activity): Promise<Destination> {
+    return (await this.resume(before)) ?? { to: NO_CLUSTER, mode: 'resume' };
+  }
+
   /** Starts the cluster of the current activity, unless it runs. False if it didn't start, after an error message. */
   async ensureCluster(): Promise<boolean> {
     const { lab } = this.#parts;
@@ -255,7 +260,7 @@ export class Activities implements Subscription {
     // The cluster ends before the listeners hear of the change, so a drill that the learner leaves reveals nothing.
     const stopped = this.#parts.lab.stop();
     this.#announce();
-    return stopped.then(() => started);
+    return started.finally(() => stopped);
   }
 
   async #startByDefault({ to, mode }: Move): Promise<boolean> {

@@ -127,10 +127,10 @@ export function wayBackTo(activity: Activity): Activity {
   return activity.kind === 'rehearsal' ? activity.before : activity;
 }
 
-/** What continues after a crash. The cluster of a check or a rehearsal makes no sense without its page. */
+/** What continues after a crash or a reload. The cluster of a check or a rehearsal makes no sense without its page. */
 export function afterInterruption(activity: Activity): Activity {
   if (activity.kind === 'check') return activity.milestone;
-  if (activity.kind === 'rehearsal') return linkOf(activity) ?? { kind: 'own', hasCluster: true };
+  if (activity.kind === 'rehearsal') return activity.before;
   return activity;
 }
 

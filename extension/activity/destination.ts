@@ -4,7 +4,7 @@ import type { Activity } from './activity.ts';
 
 /**
  * `start` makes a new cluster, and `resume` continues a saved one. `stop` and `reset` are the commands Stop Cluster and
- * Reset Cluster, which ask nothing and leave the editors as they are.
+ * Reset Cluster, which don't ask about the running cluster, and leave the editors as they are.
  */
 export type Mode = 'start' | 'resume' | 'stop' | 'reset';
 

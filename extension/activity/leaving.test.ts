@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { type Activity, type LessonActivity, NO_CLUSTER } from './activity.ts';
 import type { Mode } from './destination.ts';
 import { type ClusterFacts, questionsBefore, waitingAfter, whyRefused } from './leaving.ts';
+import { toEmpty } from './own-cluster.ts';
 import { sceneOf, sceneToLeave } from './scenes.ts';
 import { hiddenIn } from './secrecy.ts';
 
@@ -102,6 +103,17 @@ test.each<[Name, Mode, number]>([
 ])('if a lesson with the user’s own objects is waiting, a move to %s (%s) asks %i times', (to, mode, count) => {
   const waiting = [ACTIVITIES['lesson with own objects']];
   expect(questionsBefore(moveOf('own', to, mode), CLUSTERS.saved, waiting)).toHaveLength(count);
+});
+
+test.each<[Name, number]>([
+  ['milestone', 1],
+  ['task', 1],
+  ['example', 0],
+  ['own', 0],
+])('if such a lesson is waiting, Reset Cluster in %s asks %i times', (name, count) => {
+  const from = ACTIVITIES[name];
+  const waiting = [ACTIVITIES['lesson with own objects']];
+  expect(questionsBefore({ ...toEmpty(from), from }, CLUSTERS.saved, waiting)).toHaveLength(count);
 });
 
 test.each<[Name, Cluster, Name, Name[], Name[]]>([

@@ -29,8 +29,10 @@ export function whyRefused({ from, to, mode }: Move): string | undefined {
 
 /** The user must agree to each of these. A link that opens asks a question of its own. */
 export function questionsBefore(move: Move, cluster: ClusterFacts, waiting: readonly Activity[]): readonly Question[] {
-  if (move.mode === 'stop' || move.mode === 'reset') return [];
-  const questions = [aboutWaiting(move, waiting), cluster.isRunning ? aboutRunning(move, cluster) : undefined];
+  if (move.mode === 'stop') return [];
+  // A reset is meant to end the running cluster. But in a milestone or an exam task, it takes a waiting one's folder.
+  const mayLoseRunning = cluster.isRunning && move.mode !== 'reset';
+  const questions = [aboutWaiting(move, waiting), mayLoseRunning ? aboutRunning(move, cluster) : undefined];
   return questions.filter((question) => question !== undefined);
 }
 
@@ -62,7 +64,7 @@ export function replaceQuestion(subject: string): Question {
 }
 
 function aboutWaiting({ to, mode }: Move, waiting: readonly Activity[]): Question | undefined {
-  const replaced = mode === 'start' ? waiting.find((other) => slotOf(other) === slotOf(to)) : undefined;
+  const replaced = mode === 'resume' ? undefined : waiting.find((other) => slotOf(other) === slotOf(to));
   if (replaced?.kind !== 'lesson' || replaced.lesson.hasOwnObjects !== true) return undefined;
   const detail =
     'You’ve also applied your own files to it. Those objects will be lost, but the files themselves are safe.';

@@ -57,7 +57,7 @@ test.each<[string, StoredActivity, Activity]>([
 test.each<[Activity, Activity]>([
   [{ kind: 'tour', hasCluster: true }, own],
   [{ kind: 'check', milestone }, milestone],
-  [{ kind: 'rehearsal', before: milestone }, own],
+  [{ kind: 'rehearsal', before: milestone }, milestone],
   [{ kind: 'recording' }, { kind: 'scratch', shelf: 'lesson-cluster' }],
 ])('$0.kind does not outlast a reload', (stored, activity) => {
   expect(readActivity(stored)).toEqual(activity);

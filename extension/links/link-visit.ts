@@ -1,7 +1,7 @@
 // Runs the cluster of a link in place of the user's, which stays saved in its own folder, and leads back to that one.
 import { host } from '#host';
 import type { Link } from '../../lab-cluster/features/links/link-format.ts';
-import { type Activity, type LinkActivity, linkOf, NO_CLUSTER, wayBackTo } from '../activity/activity.ts';
+import { type Activity, type LinkActivity, linkOf, wayBackTo } from '../activity/activity.ts';
 import type { Destination } from '../activity/destination.ts';
 import { switchText } from '../activity/leaving.ts';
 import type { App } from '../app.ts';
@@ -183,7 +183,7 @@ export class LinkVisit implements vscode.Disposable {
 
   async #wayBack(before: Activity): Promise<Destination> {
     const { activities, terminals } = this.#app;
-    const way = (await activities.resume(before)) ?? { to: NO_CLUSTER, mode: 'resume' };
+    const way = await activities.wayBack(before);
     const showEarlier = async (): Promise<unknown> => this.#screen().showEarlier?.();
     return {
       ...way,

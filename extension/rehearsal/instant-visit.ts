@@ -79,7 +79,7 @@ export class InstantVisit implements vscode.Disposable {
         prepare: () => ({
           start: () => starter.start('rehearsal-cluster', { afresh: true, isIsolated }),
           arrange: async (started) => (await started) && replay(),
-          fallback: () => activities.resume(wayBackTo(from)),
+          fallback: () => activities.wayBack(wayBackTo(from)),
         }),
       };
     });
@@ -87,7 +87,7 @@ export class InstantVisit implements vscode.Disposable {
 
   #leave(): Promise<unknown> {
     const { activities } = this.#app;
-    return activities.go((from) => (from.kind === 'rehearsal' ? activities.resume(from.before) : undefined));
+    return activities.go((from) => (from.kind === 'rehearsal' ? activities.wayBack(from.before) : undefined));
   }
 
   dispose(): void {
