@@ -68,7 +68,7 @@ function commandsOf(app: App): Commands {
 
     resultAction: ({ action }) => app.results.follow(action),
     filmWish: ({ wish }) => films.take(wish),
-    answerLesson: ({ choice }) => app.course.load().act({ type: 'answer', choice }),
+    answerLesson: ({ choice }) => app.course.load().lesson.act({ type: 'answer', choice }),
     undo: () => run('undo'),
     redo: () => run('redo'),
     showBookmarks: () => run('showBookmarks'),

@@ -51,11 +51,11 @@ test('an exam path requires the optional task, leads through a drill to an exam 
     await creates(user, 'brush');
     expect(courseOf(user).progress.of('lessons/brush')).toMatchObject({ isFinished: false, task: 1 });
     await creates(user, 'roller');
-    expect(courseOf(user).page).toMatchObject({ shown: 2, next: { id: 'drill/repair' } });
+    expect(courseOf(user).lesson.page).toMatchObject({ shown: 2, next: { id: 'drill/repair' } });
     await sends(user, 'lesson', { type: 'go', route: '#/drill/repair' });
     await creates(user, 'brush');
     for (const type of ['buyHint', 'giveUp']) await sends(user, 'lesson', { type });
-    expect(courseOf(user).page).toMatchObject({ next: { id: 'task/paint' } });
+    expect(courseOf(user).lesson.page).toMatchObject({ next: { id: 'task/paint' } });
     await sends(user, 'lesson', { type: 'go', route: '#/task/paint' });
     for (const type of ['check', 'opened']) await sends(user, 'exam', { type });
     await creates(user, 'wall --from-literal=colour=red');
@@ -102,9 +102,14 @@ test('Continue brings the cluster of the first task back, and another path only 
     expect(await user.get('/api/v1/namespaces/default/configmaps/mine')).toMatchObject({ kind: 'ConfigMap' });
     await sends(user, 'lesson', { type: 'undo' });
     await creates(user, 'brush');
-    expect(courseOf(user).page).toMatchObject({ shown: 2, taskCount: 1, notice: '', next: { id: 'lesson/paint' } });
+    expect(courseOf(user).lesson.page).toMatchObject({
+      shown: 2,
+      taskCount: 1,
+      notice: '',
+      next: { id: 'lesson/paint' },
+    });
     await sends(user, 'lesson', { type: 'showTask', task: 1 });
-    expect([courseOf(user).page, courseOf(user).progress.of('lessons/brush')]).toMatchObject([
+    expect([courseOf(user).lesson.page, courseOf(user).progress.of('lessons/brush')]).toMatchObject([
       { shown: 1, taskCount: 2 },
       { isFinished: true },
     ]);

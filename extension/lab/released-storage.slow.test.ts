@@ -38,7 +38,7 @@ const RESULTS = [
 ] as const;
 
 const courseOf = (user: User) => user.app.course.load();
-const pageOf = (user: User): RunningPage => courseOf(user).page as RunningPage;
+const pageOf = (user: User): RunningPage => courseOf(user).lesson.page as RunningPage;
 
 async function updatesFrom(user: User, release: string): Promise<EditorStorage> {
   const sample = JSON.parse(sampleText('editor-storage.json.br', release)) as EditorStorage;

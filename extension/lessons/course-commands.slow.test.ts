@@ -31,7 +31,7 @@ test('asks before leaving a lesson whose cluster has the user’s objects and co
     expect(user.transcript).toContain('dialog: Stop the cluster of the lesson?');
     expect(await user.get(ownPath)).toMatchObject({ kind: 'ConfigMap' });
     await presses(user.answers('Stop Cluster'), { type: 'leave' }, 1);
-    expect(user.app.course.load().runningKind).toBeUndefined();
+    expect(user.app.course.load().lesson.runningKind).toBeUndefined();
   }));
 
 test('asks before a recording replaces a waiting cluster that has the user’s objects', () =>
@@ -68,10 +68,10 @@ test('Show a Hint returns to the current task of a lesson, and buys the hints of
     const course = user.app.course.load();
     await presses(user, { type: 'showTask', task: 1 });
     await user.answers('Show a Hint').runs('lessonsPicker');
-    expect(course.page).toMatchObject({ shown: 0, hintRequests: 1, notice: '' });
+    expect(course.lesson.page).toMatchObject({ shown: 0, hintRequests: 1, notice: '' });
     await starts(user, 'drills/repair');
     for (let count = 0; count < 3; count++) await user.runs('showHint');
-    expect(course.page).toMatchObject({ drill: { hints: [0, 1] }, notice: 'That was the last hint for now.' });
+    expect(course.lesson.page).toMatchObject({ drill: { hints: [0, 1] }, notice: 'That was the last hint for now.' });
   }));
 
 test('a file that opens over the terminal moves to the files, and a notice ends with its task', () =>
@@ -83,5 +83,5 @@ test('a file that opens over the terminal moves to the files, and a notice ends 
     await user.runs('undoInLesson');
     await user.types('kubectl create configmap brush');
     await user.waits(2);
-    expect(user.app.course.load().page).toMatchObject({ shown: 1, notice: '' });
+    expect(user.app.course.load().lesson.page).toMatchObject({ shown: 1, notice: '' });
   }));

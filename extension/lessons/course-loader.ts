@@ -47,7 +47,7 @@ export class CourseLoader implements vscode.Disposable {
       this.#changes,
       vscode.workspace.onDidOpenTextDocument(loadFor),
       vscode.window.registerWebviewPanelSerializer(lessonPageType, {
-        deserializeWebviewPanel: (panel) => Promise.resolve(this.load().restorePage(panel)),
+        deserializeWebviewPanel: (panel) => Promise.resolve(this.load().panel.use(panel)),
       }),
       vscode.window.registerWebviewPanelSerializer(examPageType, {
         deserializeWebviewPanel: (panel) => Promise.resolve(this.load().exams.panel.use(panel)),

@@ -28,12 +28,12 @@ test('an example of the running lesson notes nothing, and Leave returns to that 
     await user.types('kubectl create configmap mine');
     const { learner } = courseOf(user).progress;
     await user.runs('openLesson', '#/example/lesson/paint/3');
-    await user.does('answers wrongly', () => courseOf(user).act({ type: 'answer', choice: 1 }));
+    await user.does('answers wrongly', () => courseOf(user).lesson.act({ type: 'answer', choice: 1 }));
     await user.types("sed -i 's/green/black/' paint.yaml; kubectl apply -f paint.yaml");
     await user.waits(1);
-    expect(courseOf(user).page).toMatchObject({ entry: { example: { task: 2 } }, state: { current: 3 } });
+    expect(courseOf(user).lesson.page).toMatchObject({ entry: { example: { task: 2 } }, state: { current: 3 } });
     await leaves(user);
-    expect(courseOf(user).page).toMatchObject({
+    expect(courseOf(user).lesson.page).toMatchObject({
       kind: 'running',
       entry: { id: 'lessons/paint' },
       state: { current: 0 },
@@ -46,9 +46,9 @@ test('an example can start at the first task of its lesson, and a reset returns 
   withUser({ ...options, hasCluster: false }, async (user) => {
     await user.runs('openLesson', '#/example/lesson/paint/3');
     await clicks(user, 'kubelab.lesson', { type: 'start', id: 'examples/lesson/paint', task: 0 });
-    expect(courseOf(user).page).toMatchObject({ state: { current: 0 } });
+    expect(courseOf(user).lesson.page).toMatchObject({ state: { current: 0 } });
     await user.runs('resetLesson');
-    expect(courseOf(user).page).toMatchObject({ state: { current: 2 } });
+    expect(courseOf(user).lesson.page).toMatchObject({ state: { current: 2 } });
   }));
 
 test('an example opens although the last lesson is still being restored', () =>
@@ -94,7 +94,7 @@ test("the user's own cluster comes back, and a drill is no example", () =>
 test('Ask a Question finds a lesson that the manual lacks, and starts it', () =>
   withUser({ ...options, hasCluster: false }, async (user) => {
     await user.answers('Brush').runs('askQuestion');
-    expect(courseOf(user).page).toMatchObject({ kind: 'running', entry: { id: 'lessons/brush' } });
+    expect(courseOf(user).lesson.page).toMatchObject({ kind: 'running', entry: { id: 'lessons/brush' } });
   }));
 
 test('a hit on Home asks before it replaces an unfinished lesson', () =>
@@ -103,9 +103,9 @@ test('a hit on Home asks before it replaces an unfinished lesson', () =>
     await user.types('kubectl create configmap mine');
     await user.runs('openLesson', '#/ask');
     await clicks(user, 'kubelab.home', { type: 'open', route: '#/lesson/brush' });
-    expect(courseOf(user).page).toMatchObject({ entry: { id: 'lessons/paint' } });
+    expect(courseOf(user).lesson.page).toMatchObject({ entry: { id: 'lessons/paint' } });
     await clicks(user.answers('Open It'), 'kubelab.home', { type: 'open', route: '#/lesson/brush' });
-    expect(courseOf(user).page).toMatchObject({ entry: { id: 'lessons/brush' } });
+    expect(courseOf(user).lesson.page).toMatchObject({ entry: { id: 'lessons/brush' } });
   }));
 
 test('the search and the answers of an open manual wait for the end of a mock exam', () =>

@@ -12,12 +12,12 @@ import { folderNames } from './learner-files.ts';
 import { ProjectFolder } from './milestones/project-folder.ts';
 
 const options = { course: { ...smallCourse, ...smallProject }, hasCluster: false };
-const pageOf = (user: User): RunningPage => user.app.course.load().page as RunningPage;
+const pageOf = (user: User): RunningPage => user.app.course.load().lesson.page as RunningPage;
 const calls = (user: User, pattern: RegExp): readonly string[] =>
   user.threads.flatMap(({ methods }) => methods.filter((method) => pattern.test(method)));
 
 async function reads(user: User, id: string): Promise<void> {
-  await user.does(`opens ${id}`, () => user.app.course.load().open(id));
+  await user.does(`opens ${id}`, () => user.app.course.load().lesson.open(id));
   await user.waits(10);
 }
 

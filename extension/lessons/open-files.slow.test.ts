@@ -23,7 +23,7 @@ test.each([
     await user.waits(12);
     expect(readFileSync(document.uri.fsPath, 'utf8')).toContain('colour: red');
     expect(document.getText()).toContain('colour: red');
-    expect(user.app.course.load().page).toMatchObject({ replaced: ['paint.yaml'] });
+    expect(user.app.course.load().lesson.page).toMatchObject({ replaced: ['paint.yaml'] });
   }),
 );
 

@@ -53,13 +53,13 @@ test('a lesson is read by the worker that runs it, draws its goal elsewhere, and
     const readers = user.threads.filter(({ methods }) => methods.includes('readLesson'));
     expect(readers.map(({ methods }) => methods.includes('startLesson'))).toEqual([true]);
     await presses(user, { type: 'drawGoal' }, 1);
-    expect(user.app.course.load().page).toMatchObject({
+    expect(user.app.course.load().lesson.page).toMatchObject({
       hasClass: undefined,
       state: { current: 0 },
       goal: { cards: expect.any(Array) },
     });
     await user.runs('openLesson', '#/lesson/paint');
-    expect(user.app.course.load().page).toMatchObject({ hasClass: true });
+    expect(user.app.course.load().lesson.page).toMatchObject({ hasClass: true });
   }));
 
 test('after a reload with the lesson page covered, the terminal returns to its empty group', () =>

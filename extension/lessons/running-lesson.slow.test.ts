@@ -8,7 +8,7 @@ import type { User } from '../test/stand-in/user.ts';
 import { noRecord, progressData } from './saved-progress.ts';
 
 const id = 'lessons/paint';
-const pageOf = (user: User) => user.app.course.load().page;
+const pageOf = (user: User) => user.app.course.load().lesson.page;
 
 function inLesson(task: number, act: (user: User) => Promise<void>): Promise<void> {
   return withUser({ course: smallCourse, hasCluster: false }, async (user) => {

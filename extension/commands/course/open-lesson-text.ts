@@ -6,5 +6,5 @@ export const openLessonText = defineCommand({
   id: 'kubelab.openLessonText',
   title: 'Read a Lesson',
   palette: false,
-  run: (app, id) => app.course.load().open(typeof id === 'string' ? id : undefined),
+  run: (app, id) => app.course.load().lesson.open(typeof id === 'string' ? id : undefined),
 });

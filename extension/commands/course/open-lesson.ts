@@ -18,10 +18,10 @@ export const openLesson = defineCommand({
   async run(app, id, task) {
     const course = app.course.load();
     if (typeof id === 'string') course.home.noteGivenLink(id);
-    if (typeof id !== 'string') await course.openFront();
+    if (typeof id !== 'string') await course.lesson.openFront();
     else
       await (id.startsWith('#/')
         ? course.home.openLink(id)
-        : course.open(id, typeof task === 'number' ? task : undefined));
+        : course.lesson.open(id, typeof task === 'number' ? task : undefined));
   },
 });

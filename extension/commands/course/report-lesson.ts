@@ -7,5 +7,5 @@ export const reportLesson = defineCommand({
   palette: false,
   picker: { name: 'lessons', hint: 'prepare a report for its author' },
   menus: [{ menu: 'view/title', when: 'view == kubelab.lessons', group: '1_learner@3' }],
-  run: (app) => app.course.load().report(),
+  run: (app) => app.course.load().lesson.report(),
 });

@@ -9,5 +9,5 @@ export const resetLesson = defineCommand({
   icon: '$(discard)',
   picker: { name: 'lessons', hint: 'start it over', when: hasLesson },
   menus: [{ menu: 'view/title', when: 'view == kubelab.lessons && kubelab.lesson', group: 'navigation@2' }],
-  run: (app) => app.course.load().reset(),
+  run: (app) => app.course.load().lesson.reset(),
 });

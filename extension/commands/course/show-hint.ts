@@ -7,5 +7,5 @@ export const showHint = defineCommand({
   title: 'Show a Hint',
   palette: when.lesson,
   picker: { name: 'lessons', hint: 'help when you are stuck; costs 1 point in a drill', when: hasLesson },
-  run: (app) => app.course.load().act({ type: 'showHint' }),
+  run: (app) => app.course.load().lesson.act({ type: 'showHint' }),
 });

@@ -5,6 +5,10 @@ export const skipTask = defineCommand({
   id: 'kubelab.skipTask',
   title: 'Skip Task',
   palette: 'kubelab.lesson == lesson',
-  picker: { name: 'lessons', hint: 'run its solution', when: ({ course }) => course.loaded?.runningKind === 'lesson' },
-  run: (app) => app.course.load().act({ type: 'skip' }),
+  picker: {
+    name: 'lessons',
+    hint: 'run its solution',
+    when: ({ course }) => course.loaded?.lesson.runningKind === 'lesson',
+  },
+  run: (app) => app.course.load().lesson.act({ type: 'skip' }),
 });

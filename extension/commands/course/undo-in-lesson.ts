@@ -7,5 +7,5 @@ export const undoInLesson = defineCommand({
   title: 'Undo the Last Change in the Lesson',
   palette: when.lesson,
   picker: { name: 'lessons', hint: 'take back a mistake', when: hasLesson },
-  run: (app) => app.course.load().act({ type: 'undo' }),
+  run: (app) => app.course.load().lesson.act({ type: 'undo' }),
 });

@@ -9,5 +9,5 @@ export const previewLesson = defineCommand({
   palette: when.lessonFile,
   icon: '$(open-preview)',
   menus: [{ menu: 'editor/title', when: 'resourceFilename == lesson.yaml', group: 'navigation' }],
-  run: (app, file) => app.course.load().preview(file instanceof vscode.Uri ? host.pathOf(file) : undefined),
+  run: (app, file) => app.course.load().lesson.preview(file instanceof vscode.Uri ? host.pathOf(file) : undefined),
 });

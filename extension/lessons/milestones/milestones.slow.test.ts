@@ -10,7 +10,7 @@ import type { User } from '../../test/stand-in/user.ts';
 import { ProjectFolder } from './project-folder.ts';
 
 const options = { course: { ...smallCourse, ...smallProject }, hasCluster: false };
-const pageOf = (user: User): RunningPage => user.app.course.load().page as RunningPage;
+const pageOf = (user: User): RunningPage => user.app.course.load().lesson.page as RunningPage;
 const checks = (user: User): Promise<void> => presses(user, { type: 'milestone', act: 'check' }, 1);
 const statuses = (user: User) => pageOf(user).milestone?.check.result?.requirements.map(({ status }) => status);
 const filesOf = (user: User) =>

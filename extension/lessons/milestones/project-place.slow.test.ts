@@ -36,7 +36,7 @@ function updatesFromRelease(user: User): Promise<void> {
 async function opensMilestone(user: User): Promise<RunningPage['milestone']> {
   await user.does('opens', () => user.app.course.load().home.open('#/lesson/reach'));
   await user.waits(1);
-  return (user.app.course.load().page as RunningPage).milestone;
+  return (user.app.course.load().lesson.page as RunningPage).milestone;
 }
 
 test('the project of 0.27.0 moves when the extension is activated, and opens whole after an uninstall', () =>
@@ -67,7 +67,7 @@ test('notes of a later format stay as they are, and the page asks for an update'
   withUser(options, async (user) => {
     write(user, NOTES, '{"format":2}');
     await opensMilestone(user);
-    expect(user.app.course.load().page).toMatchObject({
+    expect(user.app.course.load().lesson.page).toMatchObject({
       kind: 'broken',
       problems: [expect.stringContaining('Update Kubelab')],
     });
@@ -102,7 +102,7 @@ test('a project that cannot move stays usable, and travels in the progress file,
 test('a relative path in the setting gets an error that names the setting', () =>
   withUser({ ...options, settings: { 'kubelab.projectsFolder': 'my-projects' } }, async (user) => {
     await opensMilestone(user);
-    expect(user.app.course.load().page).toMatchObject({
+    expect(user.app.course.load().lesson.page).toMatchObject({
       problems: [expect.stringMatching(/not absolute.*kubelab\.projectsFolder/)],
     });
     expect(existsSync('my-projects')).toBe(false);
@@ -125,7 +125,7 @@ test('the leftovers of a moved project are not offered when its new folder fails
     write(user, 'global-storage/course/40e370b1.moved', '');
     await updatesFromRelease(user);
     await opensMilestone(user);
-    expect(user.app.course.load().page).toMatchObject({
+    expect(user.app.course.load().lesson.page).toMatchObject({
       problems: [expect.stringContaining('Your project cannot be saved')],
     });
   }));

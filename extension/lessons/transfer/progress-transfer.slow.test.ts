@@ -20,7 +20,7 @@ import {
 import { withUser } from '../../test/stand-in/scenario.ts';
 import type { User } from '../../test/stand-in/user.ts';
 
-const pageOf = (user: User) => user.app.course.load().page as RunningPage;
+const pageOf = (user: User) => user.app.course.load().lesson.page as RunningPage;
 
 function exportAfter(act: (user: User) => Promise<unknown>): Promise<string> {
   return withUser(options, async (user) => {

@@ -50,11 +50,11 @@ export const courseCommands: readonly SuiteTest[] = [
   {
     name: 'a lesson of the workspace runs, and its report contains the attempt',
     async run() {
-      await course().start(lessonId('my-lesson-one'), 0);
-      await course().act({ type: 'run', script: 'kubectl scale deployment/web --replicas=4' });
+      await course().lesson.start(lessonId('my-lesson-one'), 0);
+      await course().lesson.act({ type: 'run', script: 'kubectl scale deployment/web --replicas=4' });
       await until(
         'the hint for the mistake',
-        () => course().page,
+        () => course().lesson.page,
         (page) => page.kind === 'running' && page.state.tasks[0]?.hints.length === 2,
       );
       const report = await until(

@@ -44,7 +44,7 @@ export const keeping: readonly SuiteTest[] = [
     async run() {
       // An earlier test used the last lesson's cluster from another folder, so the course may ask before it replaces
       // that cluster.
-      await agreeing(() => exported().app.course.load().start('lessons/desired-state', 0));
+      await agreeing(() => exported().app.course.load().lesson.start('lessons/desired-state', 0));
       assert.equal(await has('before-kill'), false);
       await run('kubelab.stop');
       await run('kubelab.start');

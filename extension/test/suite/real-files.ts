@@ -55,8 +55,8 @@ export const realFiles: readonly SuiteTest[] = [
       await type('echo private-word');
       const course = exported().app.course.load();
       await vscode.commands.executeCommand('kubelab.checkLesson', vscode.Uri.file(file('foreign/lesson.yaml')));
-      await agreeing(() => course.start(`workspace/${workspace()?.name}/scratch/foreign`, 0));
-      const own = await untilCommand(() => course.act({ type: 'run', script: 'source check.sh' }));
+      await agreeing(() => course.lesson.start(`workspace/${workspace()?.name}/scratch/foreign`, 0));
+      const own = await untilCommand(() => course.lesson.act({ type: 'run', script: 'source check.sh' }));
       await type('true');
       assert.deepEqual([read('notes.md'), existsSync(file('.envrc'))], ['mine', false]);
       assert.deepEqual(
