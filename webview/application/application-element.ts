@@ -80,8 +80,6 @@ export class ApplicationElement extends ViewElement {
     if (drawing === undefined) return html`<div class="paper kl-dotted"></div>`;
     const { scene, hidden, view, scale, isEmpty } = drawing;
     if (state.textView) return textView(this.#described(scene.diagram, scene.traffic, scene.hidesCauses));
-    const isStill =
-      state.lab?.paused === true || isPast(state) || reducedMotion() || scene.layout.cards.length > maxMovingCards;
     const isFolded = state.drawing.toggled.some((name) =>
       hidden.namespaces.some((row) => row.name === name && row.isFolded),
     );
@@ -92,11 +90,20 @@ export class ApplicationElement extends ViewElement {
     const tools = html`<kl-picture-tools .conductor=${conductor} .choices=${state.drawing} .hiddenParts=${hidden} .level=${scene.layout.level}
         .width=${width} .fit=${this.fit} .leave=${this.#focus} @keydown=${this.#toolKey}></kl-picture-tools>`;
     return html`${isOverview ? nothing : tools}
-      <div class="paper ${!isOpen(state, 'preview') ? 'kl-dotted' : 'kl-squared'} ${isStill ? 'kl-still' : ''}" aria-busy=${isStale}
+      <div class="paper ${this.#paperClasses(drawing)}" aria-busy=${isStale}
         @click=${this.#click} @keydown=${this.#key} @focusin=${this.#focused} @pointerdown=${startDrag} @wheel=${this.#wheel} @scroll=${this.#scrolled}>
         ${isEmpty ? emptyPicture(state, { isFolded }, conductor) : picture}
       </div>
       ${assumedFoot(assumed, scene.layout, width)}`;
+  }
+
+  #paperClasses({ scene }: Drawing): string {
+    const { state } = this;
+    const pattern = isOpen(state, 'preview') ? 'kl-squared' : 'kl-dotted';
+    const isTimeStopped = state.lab?.paused === true || isPast(state);
+    const isCrowded = scene.layout.cards.length > maxMovingCards;
+    const isStill = isTimeStopped || isCrowded || reducedMotion();
+    return isStill ? `${pattern} kl-still` : pattern;
   }
 
   protected override updated(): void {
