@@ -81,6 +81,8 @@ export interface ExtensionQueries {
   call(call: LabCall): Promise<unknown>;
   /** The script that draws open boxes. The page's security policy lets it load no file itself. */
   readBoxScript(): Promise<string>;
+  /** A saved What if has only the address of its file. */
+  readTriedFile(wish: { readonly uri: string }): Promise<string>;
   /** The file and line of a field, as `api.yaml:34`. */
   findLine(wish: { readonly place: ManifestPlace }): Promise<string>;
   changeFile(wish: { readonly changes: readonly ChangedField[]; readonly operation: FileOperation }): Promise<string>;
@@ -95,6 +97,8 @@ export interface ExtensionCommands {
   noteBox(box: { readonly address: BoxAddress | undefined }): void;
   /** A replay has begun or ended. Its instants are none that the user has chosen. */
   noteReplay(replay: { readonly isPlaying: boolean }): void;
+  /** The next page gets these fields back in the message `memory`. */
+  remember(part: { readonly field: string; readonly value: unknown }): void;
 
   openYaml(wish: { readonly object: string; readonly timeUs?: number }): void;
   /** Opens the file that the object was applied from. */

@@ -17,10 +17,20 @@ import type { BoxAddress } from '../lab-cluster/pictures/inside/box-types.ts';
 import type { Remedy } from '../lab-cluster/base/text/remedy.ts';
 import type { KnownRoute, ProjectResult } from '../lab-cluster/pictures/result-types.ts';
 import type { ActionCommand } from '../lab-cluster/base/text/object-actions.ts';
-import type { EditQuestion } from '../lab-cluster/pictures/inside/what-if/change-types.ts';
 
 /** What the extension does with the changed field of a What if. `find` only asks for the name of its file. */
 export type FileOperation = 'find' | 'write' | 'copy';
+
+/** What the user tries on a copy of the present: their files, or the repair of the object with this key. */
+export type TrialQuestion =
+  { readonly files: readonly TriedFile[]; readonly namespace: string } | { readonly broken: string };
+
+export interface TriedFile {
+  readonly name: string;
+  /** It may hold a Secret, so it's never saved. After a reload of the window, it's read again from `uri`. */
+  readonly text?: string;
+  readonly uri?: string | undefined;
+}
 
 /** The file that an object was applied from. */
 export interface Source {
@@ -283,7 +293,7 @@ export type Navigation =
   | { readonly type: 'followsFilm' }
   /** Opens a box at the moment on screen. A text names an object or a component. */
   | { readonly type: 'showBox'; readonly box: BoxAddress | string }
-  | { readonly type: 'tryEdit'; readonly question: EditQuestion }
+  | { readonly type: 'tryEdit'; readonly question: TrialQuestion }
   | { readonly type: 'showRequests'; readonly search: string }
   | { readonly type: 'showPacket'; readonly walk: PacketWalk }
   | { readonly type: 'select'; readonly object: string; readonly isExplained?: true; readonly explanation: Explanation }
@@ -301,8 +311,15 @@ export interface RpcMessage {
   readonly frame: unknown;
 }
 
+/** What the previous page has asked the extension to remember, and how the cluster is now. */
+export interface MemoryMessage {
+  readonly type: 'memory';
+  readonly memory: object;
+  readonly lab: LabState | null;
+}
+
 /** The page answers `sync` with `synced` when it has drawn the earlier messages. Until then, the feeds wait. */
-export type ToView = StatePatch | Feed | Navigation | RpcMessage | { readonly type: 'sync' };
+export type ToView = StatePatch | MemoryMessage | Feed | Navigation | RpcMessage | { readonly type: 'sync' };
 
 export type FromView = RpcMessage | { readonly type: 'ready' | 'synced' };
 

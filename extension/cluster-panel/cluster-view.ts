@@ -1,24 +1,23 @@
 // What the rest of the extension can show in the cluster view, and when that brings the view to the front.
-import { host } from '#host';
 import type { PacketWalk, TraceStep } from '../../lab-cluster/index.ts';
 import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
-import type { EditQuestion } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
-import type { LessonStrip, Navigation } from '../../webview/protocol.ts';
+import type { LessonStrip, Navigation, TrialQuestion } from '../../webview/protocol.ts';
 import type { Secrecy } from '../activity/secrecy.ts';
 import type { Manifests } from '../editor/manifests.ts';
 import { Emitter } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import type { Columns } from '../layout/editor-columns.ts';
-import { readSetting } from '../settings.ts';
 import { vscode } from '../vscode.ts';
 import type { AppliedFileIndex } from '../window/applied-file-index.ts';
 import { EmptyView } from './empty-view.ts';
 import { FilmRelay } from './film-relay.ts';
 import { LabRelay } from './lab-relay.ts';
+import { PageMemory } from './page-memory.ts';
 import { PreviewSlot } from './preview-slot.ts';
 import { ResultRelay } from './result-relay.ts';
 import { RunningActions } from './running-actions.ts';
+import { shareSurroundings } from './share-surroundings.ts';
 import { SharedState } from './shared-state.ts';
 import { ShownPlace } from './shown-place.ts';
 import { ViewPanel } from './view-panel.ts';
@@ -36,6 +35,7 @@ interface Services {
 export class ClusterView implements vscode.Disposable {
   readonly panel: ViewPanel;
   readonly state: SharedState;
+  readonly memory: PageMemory;
   readonly shown = new ShownPlace();
   readonly actions = new RunningActions();
   readonly relay: LabRelay;
@@ -59,6 +59,7 @@ export class ClusterView implements vscode.Disposable {
     this.#secrecy = secrecy;
     this.panel = panel;
     this.state = state;
+    this.memory = new PageMemory(lab, panel);
     this.relay = new LabRelay(lab, panel, appliedFiles.places, this.shown);
     this.empty = new EmptyView(manifests, (part) => state.set(part));
     this.results = new ResultRelay(state, (navigation) => void this.showOutcome(navigation));
@@ -69,6 +70,7 @@ export class ClusterView implements vscode.Disposable {
     });
     this.#subscriptions = vscode.Disposable.from(
       panel,
+      this.memory,
       this.relay,
       this.empty,
       shareSurroundings(state, services),
@@ -163,7 +165,7 @@ export class ClusterView implements vscode.Disposable {
     this.#reveal({ type: 'showBox', box });
   }
 
-  tryEdit(question: EditQuestion): void {
+  tryEdit(question: TrialQuestion): void {
     this.#reveal({ type: 'tryEdit', question });
   }
 
@@ -225,6 +227,8 @@ export class ClusterView implements vscode.Disposable {
     this.shown.isReplaying = false;
     this.empty.start();
     this.state.sendAll();
+    const { message } = this.memory;
+    if (message !== undefined) this.panel.post(message);
     this.relay.start();
   }
 
@@ -234,21 +238,4 @@ export class ClusterView implements vscode.Disposable {
     this.shown.clear();
     this.relay.stop();
   }
-}
-
-/** Keeps the fields of the state up to date that only mirror another service. */
-function shareSurroundings(state: SharedState, { lab, addresses, appliedFiles }: Services): vscode.Disposable {
-  const shareAnalogy = () =>
-    state.set({ analogy: readSetting(vscode.workspace.getConfiguration(), 'kubelab.analogy') });
-  shareAnalogy();
-  state.set({ hasPorts: host.hasPorts });
-  return vscode.Disposable.from(
-    vscode.workspace.onDidChangeConfiguration(
-      (change) => change.affectsConfiguration('kubelab.analogy') && shareAnalogy(),
-    ),
-    addresses.onChange(() => state.set({ localPorts: addresses.ports })),
-    appliedFiles.onChange(() => state.set({ sources: appliedFiles.list() })),
-    // These two name spans, which another history numbers differently.
-    lab.onOtherHistory(() => state.set({ known: undefined, repaired: undefined })),
-  );
 }

@@ -8,7 +8,7 @@ import { textOf } from '../lab/errors.ts';
 import { showError } from '../notifications.ts';
 import { writeAnalogy } from '../settings.ts';
 import { vscode } from '../vscode.ts';
-import { objectCommands } from './page-permissions.ts';
+import { mayRead, objectCommands } from './page-permissions.ts';
 
 /** Here a command may return a promise, so that its error can be shown. */
 type Commands = { [Name in keyof ExtensionCommands]: (...given: Parameters<ExtensionCommands[Name]>) => unknown };
@@ -24,6 +24,7 @@ function queriesOf(app: App): ExtensionQueries {
   return {
     call: (call) => app.clusterView.relay.call(call),
     readBoxScript: () => host.files.readText(shippedPath(app.extension, 'dist/webview/boxes.js')),
+    readTriedFile: ({ uri }) => readTriedFile(uri),
     findLine: ({ place }) => app.appliedFiles.places.lineOf(place),
     async changeFile({ changes, operation }) {
       try {
@@ -36,10 +37,11 @@ function queriesOf(app: App): ExtensionQueries {
 }
 
 function commandsOf(app: App): Commands {
-  const { shown, previews, empty, films } = app.clusterView;
+  const { shown, previews, empty, films, memory } = app.clusterView;
   return {
     noteWindow: ({ widthPx }) => app.columns.noteWindowWidth(widthPx),
     noteSelection: ({ object }) => app.selection.takeFromView(object),
+    remember: ({ field, value }) => memory.keep(field, value),
     noteBox: ({ address }) => (shown.box = address),
     noteReplay: ({ isPlaying }) => (shown.isReplaying = isPlaying),
 
@@ -80,6 +82,13 @@ function commandsOf(app: App): Commands {
 
 function run(command: string, ...args: readonly unknown[]): Thenable<unknown> {
   return vscode.commands.executeCommand(`kubelab.${command}`, ...args);
+}
+
+/** The text includes unsaved changes. */
+async function readTriedFile(uri: string): Promise<string> {
+  const file = vscode.Uri.parse(uri);
+  if (!mayRead(file)) throw new Error('This What if has ended with the reload. Run it again from its file.');
+  return (await vscode.workspace.openTextDocument(file)).getText();
 }
 
 async function openYaml({ lab, documents }: App, object: string, timeUs: number | undefined): Promise<void> {

@@ -11,3 +11,8 @@ export const objectCommands: ReadonlySet<string> = new Set<ObjectCommand>([
   ...OBJECT_ACTIONS.map(({ command }) => command),
   'addBreakpoint',
 ]);
+
+/** The page gets the texts of manifests only. */
+export function mayRead({ scheme, path }: { readonly scheme: string; readonly path: string }): boolean {
+  return scheme === 'untitled' || /\.(?:ya?ml|json)$/i.test(path);
+}

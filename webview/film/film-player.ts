@@ -2,6 +2,7 @@
 import { type ActTiming, beatAt, stillSecond, timingOf } from '../../lab-cluster/pictures/film/film-time.ts';
 import type { FilmAct } from '../../lab-cluster/pictures/film/film-types.ts';
 import type { ShownFilm } from '../protocol.ts';
+import type { FilmPlace } from '../store/view-data.ts';
 
 interface Surroundings {
   /** With reduced motion, each act is one still. */
@@ -17,8 +18,7 @@ export interface TimedAct {
   readonly timing: ActTiming;
 }
 
-/** `skipping` waits for the acts that aren't recorded yet. */
-type Mode = 'playing' | 'paused' | 'skipping' | 'ended';
+type Mode = FilmPlace['mode'];
 
 export class FilmPlayer {
   readonly #surroundings: Surroundings;
@@ -35,6 +35,11 @@ export class FilmPlayer {
 
   get current(): TimedAct | undefined {
     return this.acts[this.index];
+  }
+
+  get place(): FilmPlace | undefined {
+    const { index, second, mode } = this;
+    return this.#shown && { id: this.#shown.id, index, second, mode };
   }
 
   get showsStills(): boolean {
@@ -62,15 +67,14 @@ export class FilmPlayer {
     return this.mode === 'skipping' || (this.mode === 'playing' && isAtEnd);
   }
 
-  /** A film with the same id has only grown, so the place in it stays. */
-  load(shown: ShownFilm): void {
+  /** A film with the same id has only grown, so the place in it stays. `last` is where an earlier player stopped. */
+  load(shown: ShownFilm, last?: FilmPlace): void {
     if (shown === this.#shown) return;
     const isNew = shown.id !== this.#shown?.id;
     this.#shown = shown;
     this.acts = shown.film.acts.map((act) => ({ act, timing: timingOf(act) }));
-    if (isNew && shown.firstAct === 'end') this.#rest();
-    else if (isNew) this.#move(Number(shown.firstAct), 0, this.showsStills ? 'paused' : 'playing');
-    else if (this.mode === 'skipping') this.skip();
+    if (isNew) this.#begin(shown, last);
+    if (this.mode === 'skipping') this.skip();
   }
 
   advance(seconds: number): void {
@@ -113,6 +117,12 @@ export class FilmPlayer {
   get #failureSecond(): number {
     const { current } = this;
     return current === undefined ? Infinity : failureSecond(current);
+  }
+
+  #begin({ id, firstAct }: ShownFilm, last: FilmPlace | undefined): void {
+    if (last?.id === id) this.#move(last.index, last.second, last.mode);
+    else if (firstAct === 'end') this.#rest();
+    else this.#move(firstAct, 0, this.showsStills ? 'paused' : 'playing');
   }
 
   #end(): void {

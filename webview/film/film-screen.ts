@@ -39,11 +39,15 @@ export class FilmScreens {
       paintFilm(act, atUs, plan, { measure, noun }),
   );
 
-  constructor(conductor: Conductor, onChange: () => void) {
+  constructor(conductor: Conductor, update: () => void) {
     const { films } = conductor;
     // A film can end while the view draws, and the extension may answer at once.
     const onEnd = () => queueMicrotask(() => films.ask({ do: 'result' }));
-    const player = new FilmPlayer({ showsStills: reducedMotion, onChange, onEnd });
+    const onChange = () => {
+      update();
+      queueMicrotask(() => films.notePlace(player.place));
+    };
+    const player: FilmPlayer = new FilmPlayer({ showsStills: reducedMotion, onChange, onEnd });
     this.#conductor = conductor;
     this.#player = player;
     films.accept = (offer) => ({ skip: player.skip, again: player.playOrPause, edit: films.leaveToEdit })[offer]();
@@ -52,7 +56,7 @@ export class FilmScreens {
   screenOf({ view, size }: ScreenContext, shown: ShownFilm): Screen | undefined {
     const player = this.#player;
     const { film, title, state } = shown;
-    player.load(shown);
+    player.load(shown, this.#conductor.films.place);
     if (player.current === undefined) return undefined;
     const { act, timing } = player.current;
     const isBeside = size.width >= PANEL.besideFrom;

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { lessonStrip } from '../elements/lesson-strip.ts';
 import type { Conductor } from '../store/conductor.ts';
+import { sameCursor } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { addStyles } from '../theme/styles.ts';
 import './card.ts';
@@ -24,9 +25,10 @@ export interface FrameContext {
 export function frame(screen: Screen, { view, conductor, layout, width, room }: FrameContext): TemplateResult {
   const { story, explanation } = screen;
   const isExplained = explanation && view.isExplained;
+  const isAwaitingPicture = !sameCursor(view.goal, view.cursor);
   const explain = html`<kl-explain class=${layout.explain.place} .conductor=${conductor} .view=${view} .content=${explanation} .story=${story}></kl-explain>`;
   return html`<div class="in-header">${header(screen, view, conductor)}<div class="lesson-room">${lessonStrip(isOpen(view, 'film') ? undefined : view.lesson, conductor)}</div></div>
-    <div class="in-picture">${screen.picture}</div>
+    <div class="in-picture" aria-busy=${isAwaitingPicture ? 'true' : nothing}>${screen.picture}</div>
     ${isExplained ? explain : nothing}
     <kl-card .conductor=${conductor} .story=${story} .shape=${layout.card} .report=${screen.report} .isExplained=${isExplained} .room=${room}></kl-card>
     <kl-bar .conductor=${conductor} .view=${view} .screen=${screen} .width=${width}></kl-bar>`;

@@ -454,14 +454,12 @@ test('a reloaded page returns to the live cluster if its request is from before 
   expect([view.state.goal.at, view.state.flow]).toEqual(['live', undefined]);
 });
 
-test('the first change is saved at once, and later ones after 0.3 s', async () => {
+test('each choice is saved at once, because the page may be hidden in the next moment', async () => {
   const view = await open();
   await pass(300);
   const saved = () => (view.editor.getState() as { readonly selection?: object }).selection;
   view.conductor.selectObject(WEB);
   view.conductor.selectComponent('kubectl');
-  expect(saved()).toEqual({ kind: 'object', object: WEB });
-  await pass(300);
   expect(saved()).toEqual({ kind: 'component', component: 'kubectl' });
   view.editor.setState({});
   view.conductor.toggleExplain();

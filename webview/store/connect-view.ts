@@ -7,6 +7,7 @@ import { isOpen } from './levels.ts';
 import { Navigator } from './navigation.ts';
 import type { BoxPainter } from './saved-picture.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
+import { rememberChanges, type ScreenMemory } from './screen-memory.ts';
 import type { ViewStore } from './view-store.ts';
 
 export interface ConnectedView {
@@ -22,6 +23,7 @@ export function connectView(store: ViewStore, editor: EditorApi, loadPainter: Co
   const conductor = new Conductor(store, host, loadPainter);
   const navigator = new Navigator(store, conductor);
   saveChanges(store, editor);
+  rememberChanges(store, host);
   reportChanges(store, host);
 
   function start(): void {
@@ -45,6 +47,8 @@ export function connectView(store: ViewStore, editor: EditorApi, loadPainter: Co
         return void requestAnimationFrame(() => editor.postMessage({ type: 'synced' }));
       case 'editorState':
         return takeState(changesOf(message));
+      case 'memory':
+        return store.dispatch({ do: 'recall', memory: message.memory as ScreenMemory, lab: message.lab });
       case 'state':
         return conductor.feeds.takeLab(message.state);
       case 'picture':

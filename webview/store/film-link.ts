@@ -3,6 +3,7 @@ import type { FilmWish, ShownFilm } from '../protocol.ts';
 import type { HostLink } from './host-link.ts';
 import { levelOf } from './levels.ts';
 import type { FilmOffer } from './operation.ts';
+import type { FilmPlace } from './view-data.ts';
 import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
 
@@ -15,7 +16,6 @@ export class FilmLink {
   readonly #store: ViewStore;
   readonly #host: HostLink;
   #showsCheck = false;
-  #trafficFilms = 0;
   /** The player sets it. */
   accept: ((offer: FilmOffer) => void) | undefined;
 
@@ -43,6 +43,15 @@ export class FilmLink {
     this.ask({ do: 'edit' });
   };
 
+  /** The player's last place in a film, perhaps on a page that has been unloaded since. */
+  get place(): FilmPlace | undefined {
+    return this.#store.state.filmPlace;
+  }
+
+  notePlace(filmPlace: FilmPlace | undefined): void {
+    this.#store.dispatch({ do: 'switch', part: { filmPlace } });
+  }
+
   ask(wish: FilmWish): void {
     this.#host.extension.filmWish({ wish });
   }
@@ -54,6 +63,6 @@ export class FilmLink {
         do: 'problem',
         text: 'No request has ended in the last minute. Send some traffic first.',
       });
-    this.show({ id: `traffic ${++this.#trafficFilms}`, title: 'Traffic', film, state: 'traffic', firstAct: 0 });
+    this.show({ id: `traffic ${Date.now()}`, title: 'Traffic', film, state: 'traffic', firstAct: 0 });
   };
 }

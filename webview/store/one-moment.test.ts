@@ -1,9 +1,10 @@
 // Tests that the card, the chip and the diagram describe one moment, while the pictures of a drag arrive late.
 import { expect, test } from 'vitest';
 import type { Cursor } from '../../lab-cluster/host/protocol.ts';
+import { crashOf } from '../dev/rows.ts';
 import { pass } from '../testing/browser.ts';
 import { connect, type View } from '../testing/open-view.ts';
-import { small, smallScene } from '../testing/pictures.ts';
+import { crashing, small, smallScene, webPod } from '../testing/pictures.ts';
 import { captionOf } from './subject.ts';
 
 const SECOND = 1_000_000;
@@ -54,4 +55,16 @@ test('the Architecture picture does not wait for a diagram', async () => {
   await picture(view, 10);
   view.conductor.chooseTab('cluster');
   expect(view.state.cursor).toEqual(past(10));
+});
+
+test('Explain stays open if the user opens it before the picture of the present has returned', async () => {
+  const view = await openWithLatePictures();
+  view.conductor.chooseTab('cluster');
+  view.conductor.lookAt(ago(10));
+  await picture(view, 10);
+  view.conductor.returnToLive();
+  view.conductor.toggleExplain();
+  const failing = webPod('x2kqp', 'node-1', crashing);
+  await view.picture({ ...small, pods: [failing], problems: [crashOf(failing)] });
+  expect(view.state.isExplained).toBe(true);
 });

@@ -4,8 +4,9 @@ import { boxOfObject } from '../../lab-cluster/pictures/inside/box-address.ts';
 import type { BoxAddress, BoxLink } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { Box } from '../../lab-cluster/pictures/inside/box.ts';
 import { placeOf } from './places.ts';
-import type { EditQuestion, WhatIfOffer } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
+import type { WhatIfOffer } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
 import type { WhatIfState } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
+import type { TrialQuestion } from '../protocol.ts';
 import type { Basis } from './basis.ts';
 
 export interface OpenedBox {
@@ -38,7 +39,7 @@ export interface OpenWhatIf extends WhatIfRun {
 
 /** The What if of an edit needs no box. */
 export interface Trial extends WhatIfRun {
-  readonly question: EditQuestion;
+  readonly question: TrialQuestion;
   /** The title of the lesson task in which it was tried. A saved trial must not run in another lesson's cluster. */
   readonly task?: string | undefined;
 }

@@ -3,9 +3,8 @@ import type { Remedy } from '../../lab-cluster/base/text/remedy.ts';
 import type { PacketOrder, SpanId } from '../../lab-cluster/index.ts';
 import type { BuildPart } from '../../lab-cluster/pictures/architecture/subjects/construction-types.ts';
 import type { BoxAddress, CardAction, ManifestPlace } from '../../lab-cluster/pictures/inside/box-types.ts';
-import type { EditQuestion } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
-import type { FaultWish, ObjectCommand, Source } from '../protocol.ts';
+import type { FaultWish, ObjectCommand, Source, TrialQuestion } from '../protocol.ts';
 
 export type Operation = ViewOperation | EditorOperation;
 
@@ -31,7 +30,7 @@ export type ViewOperation =
   | { readonly do: 'cardAction'; readonly action: CardAction }
   | { readonly do: 'whatIf'; readonly action: 'choose' | 'run' | 'back' | 'keep' | 'closeEdit' }
   /** In a lesson, the learner should look for the cause first. */
-  | { readonly do: 'tryEdit'; readonly question: EditQuestion; readonly isInLesson?: boolean }
+  | { readonly do: 'tryEdit'; readonly question: TrialQuestion; readonly isInLesson?: boolean }
   | { readonly do: 'stopProcess' | 'restartProcess'; readonly process: string };
 
 /** The view asks the extension for these. */

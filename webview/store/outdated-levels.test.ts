@@ -99,3 +99,11 @@ test("a folder's result gives way to a later change, and then says that it is ou
   expect(kinds(view)).toEqual(['result']);
   expect(resultStory(overtaken, []).sentence).toContain('out of date');
 });
+
+test('a request from a shell does not slip in below a film', async () => {
+  const view = await connect(smallScene);
+  await view.receive({ type: 'showFilm' });
+  await view.receive({ type: 'packetSeen', walk: walkOf([]) });
+  view.conductor.films.hide();
+  expect(view.state.subject.kind).toBe('cluster-now');
+});

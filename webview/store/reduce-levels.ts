@@ -75,8 +75,12 @@ function pushedAside(state: ViewState, levels: readonly Level[]): ViewState {
 /** A What if describes the cluster that it has copied, so it gives way when the user changes that cluster. */
 export function withoutOutdated(before: ViewState, state: ViewState): ViewState {
   const hasChanged = before.lab?.phase === 'running' && isOutdated(basisOf(before.lab), state.lab);
-  const levels = hasChanged ? without(state.levels, 'whatIf', 'trial') : state.levels;
-  return pushedAside(state, isKnownOutdated(state) ? without(levels, 'known') : levels);
+  const next = hasChanged ? withoutWhatIfs(state) : state;
+  return isKnownOutdated(next) ? withLevels(next, without(next.levels, 'known')) : next;
+}
+
+export function withoutWhatIfs(state: ViewState): ViewState {
+  return pushedAside(state, without(state.levels, 'whatIf', 'trial'));
 }
 
 /** A later request says nothing against a known route, but a later change may. */

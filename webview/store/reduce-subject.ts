@@ -43,6 +43,8 @@ export function withoutPath(state: ViewState): ViewState {
 export function withSeenPacket(state: ViewState, walk: PacketWalk): ViewState {
   const shown = pictureOf(state).walk;
   if (state.lesson?.hidesCauses === true && shown === undefined) return state;
+  // A film covers the subject, and Back must lead to where the user has opened it.
+  if (isOpen(state, 'film')) return state;
   // The card of a known route already tells of this request.
   if (state.known?.walk.span === walk.span) return state;
   // A path from the timeline, or of a view that was hidden meanwhile, has no walk.

@@ -29,9 +29,10 @@ import {
   withStep,
   withSubject,
 } from './reduce-subject.ts';
+import { type ScreenMemory, withMemory } from './screen-memory.ts';
 import { mayReplayVisit, needsDiagram, withChosenTab } from './tabs.ts';
 import { topicOf } from './topic.ts';
-import type { Scroll, Switches, Timeline } from './view-data.ts';
+import { sameCursor, type Scroll, type Switches, type Timeline } from './view-data.ts';
 import { initialState, type ViewState } from './view-state.ts';
 import { editorStateOf, firstDrawing, withEditorState } from './reduce-editor.ts';
 
@@ -71,6 +72,8 @@ type Move =
   | { readonly do: 'tab'; readonly tab: Tab | 'file' }
   /** Shows the Architecture picture until the subject is the live cluster again. */
   | { readonly do: 'visit' }
+  /** Shows the screen that the previous page had when its tab was hidden. */
+  | { readonly do: 'recall'; readonly memory: ScreenMemory; readonly lab: LabState | null }
   | { readonly do: 'restore'; readonly part: Partial<ViewState> };
 
 /** These leave the subject as it is. */
@@ -119,6 +122,7 @@ const reducers: Reducers = {
   select: (state, { selection }) => withSelection({ ...givingWay(state, 'selection'), underCursor: '' }, selection),
   tab: (state, { tab }) => ({ ...givingWay(withoutPath(state), 'tab'), tabs: withChosenTab(state.tabs, tab) }),
   visit: visiting,
+  recall: (state, { memory, lab }) => withMemory(state, memory, lab),
   restore: (state, { part }) => withSubject({ ...state, ...part }, part.subject ?? state.subject),
 
   playing: (state, { playing }) => ({ ...state, playing }),
@@ -137,11 +141,18 @@ const reducers: Reducers = {
 export function reduce(state: ViewState, action: Action): ViewState {
   const reducer = reducers[action.do] as (state: ViewState, action: Action) => ViewState;
   const changed = withoutStaleWayToFilm(reducer(state, action));
-  // Explain never outlives its subject.
-  const next = state.isExplained && topicOf(changed) !== topicOf(state) ? { ...changed, isExplained: false } : changed;
+  const next = endsExplanation(state, changed) ? { ...changed, isExplained: false } : changed;
   // An old diagram must not appear when the user returns to its tab.
   const isCurrent = !isOpen(next, 'preview') && needsDiagram(next) === needsDiagram(state);
   return next.application === undefined || isCurrent ? next : { ...next, application: undefined };
+}
+
+/** Explain never outlives its subject. But the user may have opened it before that subject's picture arrived. */
+function endsExplanation(before: ViewState, after: ViewState): boolean {
+  if (!before.isExplained) return false;
+  const isFirstPicture = !before.hasPicture && after.hasPicture;
+  const hasPictureArrived = isFirstPicture || !sameCursor(before.cursor, after.cursor);
+  return !hasPictureArrived && topicOf(after) !== topicOf(before);
 }
 
 function atScene(before: ViewState, scene: Scene): ViewState {
@@ -197,6 +208,7 @@ function withoutCluster(state: ViewState, lab: LabState | null): ViewState {
     picture: lab === null ? emptyPicture : state.picture,
     tabs: { ...state.tabs, isVisiting: false },
     endedClusters: state.endedClusters,
+    filmPlace: state.filmPlace,
     showsSequence: state.showsSequence,
     showsSystemPods: state.showsSystemPods,
     textView: state.textView,

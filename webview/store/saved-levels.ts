@@ -1,7 +1,7 @@
-// Saves where the user is in the stack of levels. What a level shows is computed again after a reload.
+// Saves where the user is in the stack of levels. What a level shows is computed again after a reload of the window.
 import { isBoxAddress } from '../../lab-cluster/pictures/inside/box-address.ts';
 import type { BoxAddress, BoxLink } from '../../lab-cluster/pictures/inside/box-types.ts';
-import type { EditQuestion } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
+import type { TrialQuestion, TriedFile } from '../protocol.ts';
 import { type Level, type LevelOf, open } from './levels.ts';
 
 export type SavedLevel =
@@ -23,11 +23,20 @@ function savedLevel(level: Level): SavedLevel | undefined {
       return { kind: level.kind };
     case 'box':
       return level.isOfLesson === true ? undefined : { kind: 'box', address: level.address, via: level.via };
-    case 'trial':
-      return { kind: 'trial', question: level.question, basis: level.basis, task: level.task };
+    case 'trial': {
+      const question = withoutTexts(level.question);
+      return question && { kind: 'trial', question, basis: level.basis, task: level.task };
+    }
     default:
       return undefined;
   }
+}
+
+/** Undefined if a file couldn't be read again. */
+function withoutTexts(question: TrialQuestion): TrialQuestion | undefined {
+  if ('broken' in question) return question;
+  const files = question.files.map(({ name, uri }) => ({ name, uri }));
+  return files.every(({ uri }) => uri !== undefined) ? { files, namespace: question.namespace } : undefined;
 }
 
 /** Leaves out every level that it doesn't know, or that has a value of a wrong type. */
@@ -57,7 +66,12 @@ function loadLevel(saved: SavedLevel): Level | undefined {
   }
 }
 
-function isQuestion(question: EditQuestion | undefined): boolean {
+function isQuestion(question: TrialQuestion | undefined): boolean {
   if (typeof question !== 'object' || question === null) return false;
-  return 'broken' in question ? typeof question.broken === 'string' : Array.isArray(question.files);
+  if ('broken' in question) return typeof question.broken === 'string';
+  return Array.isArray(question.files) && question.files.every(isFile);
+}
+
+function isFile(file: TriedFile | null): boolean {
+  return typeof file?.name === 'string' && typeof (file.text ?? file.uri) === 'string';
 }

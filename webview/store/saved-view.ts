@@ -121,26 +121,28 @@ function isScrolled(place: { readonly key: unknown; readonly top: unknown } | un
   return typeof place?.key === 'string' && typeof place.top === 'number';
 }
 
-const pauseMs = 300;
+const scrollPauseMs = 300;
 
+/** The page may be hidden at any moment, so each choice is saved at once. Only scrolling waits for a pause. */
 export function saveChanges(store: ViewStore, editor: EditorApi): void {
   let saved = '';
+  let scroll = store.state.scroll;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const save = (): void => {
-    const next = toSaved(store.state);
+    const next = toSaved({ ...store.state, scroll });
     const text = JSON.stringify(next);
     if (text === saved) return;
     saved = text;
     editor.setState(next);
   };
-  store.subscribe(() => {
-    if (timer !== undefined) return;
-    // The first change is saved at once, because the page may be hidden in the next moment. Later changes wait for the
-    // timer.
+  const saveScroll = (): void => {
+    timer = undefined;
+    scroll = store.state.scroll;
     save();
-    timer = setTimeout(() => {
-      timer = undefined;
-      save();
-    }, pauseMs);
+  };
+  store.subscribe(() => {
+    if (saved === '') scroll = store.state.scroll;
+    if (scroll !== store.state.scroll) timer ??= setTimeout(saveScroll, scrollPauseMs);
+    save();
   });
 }

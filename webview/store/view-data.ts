@@ -23,6 +23,14 @@ export interface Scroll {
   readonly text: { readonly key: string; readonly top: number };
 }
 
+/** Where the player is in the film with this id. `skipping` waits for the acts that aren't recorded yet. */
+export interface FilmPlace {
+  readonly id: string;
+  readonly index: number;
+  readonly second: number;
+  readonly mode: 'playing' | 'paused' | 'skipping' | 'ended';
+}
+
 export interface Application {
   readonly diagram: Diagram;
   readonly traffic: Traffic;
@@ -38,6 +46,7 @@ export interface ViewData extends StoredEditorState {
   readonly levels: readonly Level[];
   /** The last trial that had to give way to something newer. The ⋯ menu opens it again. */
   readonly lastTrial?: Trial | undefined;
+  readonly filmPlace?: FilmPlace | undefined;
   /** Read it with `shownApplication`. */
   readonly application: Application | undefined;
   readonly drawing: DrawingChoices;
@@ -107,6 +116,7 @@ export type Switches = Partial<
     | 'showsSystemPods'
     | 'showsAllParts'
     | 'unfolded'
+    | 'filmPlace'
     | 'requestSearch'
     | 'analogy'
   >

@@ -3,9 +3,10 @@
 import type { ManifestPlace } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { EditQuestion } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
 import type { WhatIfState } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
+import type { TrialQuestion } from '../protocol.ts';
 import { basisOf, isOutdated } from './basis.ts';
 import type { HostLink } from './host-link.ts';
-import { levelOf, shownComparison, shownWhatIf } from './levels.ts';
+import { type LevelOf, levelOf, shownComparison, shownWhatIf } from './levels.ts';
 import type { OpenWhatIf, Trial, WhatIfRun } from './opened-box.ts';
 import type { ViewStore } from './view-store.ts';
 
@@ -33,7 +34,7 @@ export class WhatIfs {
     store.subscribe(() => {
       const shown = shownWhatIf(store.state);
       if (shown?.kind !== this.#running?.kind) this.#stop();
-      if (shown?.kind === 'trial' && shown.state === undefined) this.#runTrial(shown);
+      if (shown !== undefined && store.state.lab?.phase === 'running') this.#startIfDue(shown);
     });
   }
 
@@ -70,7 +71,7 @@ export class WhatIfs {
   };
 
   /** Opens a trial. It runs as soon as there is a cluster. */
-  tryEdit(question: EditQuestion): void {
+  tryEdit(question: TrialQuestion): void {
     this.#effects.stopReplay();
     this.back();
     const { lab, lesson } = this.#store.state;
@@ -109,14 +110,35 @@ export class WhatIfs {
     this.#store.dispatch({ do: 'open', level: { kind: 'whatIf', about, offer, field, typed, basis: basisOf(lab) } });
   }
 
-  /** A reloaded page has only the question of its trial, so it runs that again. */
+  /** A trial runs without a further click. So does a run that a reload of the page has interrupted. */
+  #startIfDue(shown: LevelOf<'trial' | 'whatIf'>): void {
+    const wasInterrupted = shown.state?.stage === 'running' && this.#running === undefined;
+    if (shown.kind === 'whatIf' && wasInterrupted) this.run();
+    if (shown.kind === 'trial' && (wasInterrupted || shown.state === undefined)) this.#runTrial(shown);
+  }
+
   #runTrial({ question, basis, task }: Trial): void {
     const { lab, lesson } = this.#store.state;
-    if (lab?.phase !== 'running') return;
     // The user has done something else while the page was hidden. A restarted cluster has no actions yet.
-    const hasMovedOn = lab.newest !== 0 && isOutdated(basis, lab);
+    const hasMovedOn = lab?.newest !== 0 && isOutdated(basis, lab);
     if (hasMovedOn || task !== lesson?.title) return this.closeEdit();
-    this.#start({ kind: 'trial' }, () => this.#host.call('beginWhatIfEdit', { question }), this.closeEdit);
+    const run: Run = { kind: 'trial' };
+    const begin = async (): Promise<WhatIfState> => {
+      const whole = await this.#withTexts(question);
+      // The worker has room for one run, and that may be a newer one by now.
+      if (this.#running !== run) throw new Error('This What if was closed.');
+      return this.#host.call('beginWhatIfEdit', { question: whole });
+    };
+    this.#start(run, begin, this.closeEdit);
+  }
+
+  async #withTexts(question: TrialQuestion): Promise<EditQuestion> {
+    if ('broken' in question) return question;
+    const files = question.files.map(async ({ name, text, uri = '' }) => ({
+      name,
+      text: text ?? (await this.#host.extension.readTriedFile({ uri })),
+    }));
+    return { files: await Promise.all(files), namespace: question.namespace };
   }
 
   /** `leave` is called after an error. */

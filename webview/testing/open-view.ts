@@ -39,6 +39,8 @@ export interface Connection extends Browser {
   receive(message: ToView): Promise<void>;
   /** Changes the state of the extension, and lets the page render. */
   editorState(patch: Partial<EditorState>): Promise<void>;
+  /** What the extension would give the next page. */
+  memory(): object;
   /** The calls of the extension since the last time, without requests to the cluster. */
   sent(): readonly PageCall[];
   /**
@@ -101,6 +103,7 @@ function link(createEditor: () => FakeExtension, options: ViewOptions) {
   const fake = createEditor();
   const messages: PageCall[] = [];
   const calls: LabCall[] = [];
+  const memory: Record<string, unknown> = {};
   const call = async ({ method, params }: LabCall) =>
     method in answers ? answers[method]?.(params as never) : fake.api.call?.({ method, params });
   const findLine = () => Promise.resolve('');
@@ -111,6 +114,7 @@ function link(createEditor: () => FakeExtension, options: ViewOptions) {
     postMessage(message) {
       const made = message.type === 'rpc' ? callIn(message) : undefined;
       if (made?.type === 'call') calls.push(made);
+      else if (made?.type === 'remember') memory[made.field] = made.value;
       else if (made !== undefined) messages.push(made);
       inner.postMessage(message);
     },
@@ -133,6 +137,7 @@ function link(createEditor: () => FakeExtension, options: ViewOptions) {
     },
     receive,
     editorState: (patch) => receive({ type: 'editorState', patch }),
+    memory: () => JSON.parse(JSON.stringify(memory)) as object,
     sent: () => messages.splice(0),
     asked: (...methods) =>
       calls

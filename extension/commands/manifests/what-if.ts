@@ -23,7 +23,7 @@ export const whatIf = defineCommand({
       return void showInformation('Open the manifest that you have edited. What if cannot try a chart or an overlay.');
     if (!(await app.ensureCluster())) return;
     app.clusterView.tryEdit({
-      files: [{ name: file.source, text: file.text }],
+      files: [{ name: file.source, text: file.text, uri: file.document?.uri.toString() }],
       namespace: app.namespaces.of(file.document?.uri),
     });
   },

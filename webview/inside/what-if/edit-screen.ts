@@ -1,8 +1,8 @@
 // The screen of the What if of an edit: its progress or its refusal, and then its result.
 import { html } from 'lit';
-import type { EditQuestion } from '../../../lab-cluster/pictures/inside/what-if/change-types.ts';
 import type { Screen } from '../../frame/screen.ts';
 import type { Story } from '../../frame/story.ts';
+import type { TrialQuestion } from '../../protocol.ts';
 import { nameOf } from '../../store/format.ts';
 import type { Trial } from '../../store/opened-box.ts';
 import { markedText } from '../../store/steps.ts';
@@ -17,7 +17,9 @@ export function editScreen(context: ScreenContext, whatIf: Trial, results: Resul
   const { view, conductor } = context;
   const { closeEdit } = conductor.boxes.whatIfs;
   const box = levelOf(view, 'box')?.box;
-  const own = { label: box === undefined ? `What if: ${titleOf(whatIf.question)}` : 'Repair', leave: closeEdit };
+  // The crumb of a box already names what is repaired.
+  const isRepairInBox = box !== undefined && 'broken' in whatIf.question;
+  const own = { label: isRepairInBox ? 'Repair' : `What if: ${titleOf(whatIf.question)}`, leave: closeEdit };
   const trail = [...(box === undefined ? [] : boxTrail(context, box)), own];
   const comparison = shownComparison(view);
   if (comparison !== undefined) {
@@ -36,7 +38,7 @@ export function editScreen(context: ScreenContext, whatIf: Trial, results: Resul
   };
 }
 
-function titleOf(question: EditQuestion): string {
+function titleOf(question: TrialQuestion): string {
   return 'broken' in question ? nameOf(question.broken) : question.files.map(({ name }) => name).join(', ');
 }
 
