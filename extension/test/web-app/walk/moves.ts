@@ -1,62 +1,42 @@
-// The moves of the random walk through the playground, and what must hold after each of them.
+// The moves of the random walk through the playground.
 import { expect } from '@playwright/test';
-import { chooseAction } from '../drive/cluster-page.ts';
-import { type PageTab, paste } from './driver.ts';
-import { ready, runCommand } from './file-steps.ts';
-
-export interface Walk {
-  readonly tab: PageTab;
-  /** A whole number from 0 to below `sides`. */
-  readonly roll: (sides: number) => number;
-  /** The text of first-app.yaml. */
-  readonly sample: string;
-  /** How many commands were typed. Each one ends by printing its number. */
-  commands: number;
-  /** How often a picture of the present was compared with kubectl. */
-  comparisons: number;
-}
+import { chooseAction } from '../../drive/cluster-page.ts';
+import { message, runCommand } from '../file-steps.ts';
+import { reloadWindow } from './same-screen.ts';
+import { chip, run, soon, type Walk } from './walk.ts';
 
 type Move = (walk: Walk) => Promise<unknown>;
 
-/** The view follows the cluster within a second. This leaves room for a busy computer. */
-const soon = { timeout: 30_000 };
+const curl = "curl -sm2 -o /dev/null $(kubectl get svc web -o jsonpath='{..ip}')";
 
 export const moves: Readonly<Record<string, Move>> = {
   Apply: apply,
   'What if': whatIf,
-  'What if, then Apply': async (walk) => (await whatIf(walk)) && apply(walk),
-  'What if, then a command': async (walk) => (await whatIf(walk)) && change(walk),
+  'What if, then something newer': async (walk) => {
+    await whatIf(walk);
+    await pick(walk, [apply, change, request, toggleNode])(walk);
+  },
   'a command': change,
   'a request': request,
-  'What if, then a request': async (walk) => (await whatIf(walk)) && request(walk),
   'a fault or its repair': toggleNode,
   Undo: undo,
   'a drag along the timeline': drag,
+  'a replay': replay,
+  'a selection': select,
+  'a What if in a box': whatIfInBox,
+  'a film': film,
   'a tab': chooseTab,
   'the legend': ({ tab }) => chooseAction(tab.cluster, 'Legend'),
   Back: back,
-  'a reload': reload,
-  'What if, then a reload': async (walk) => (await whatIf(walk)) && reload(walk),
+  'a reload of the window': async (walk) => {
+    if (walk.roll(3) === 0) await whatIf(walk);
+    await reloadWindow(walk);
+  },
 };
 
 function pick<Item>({ roll }: Walk, items: readonly Item[]): Item {
   return items[roll(items.length)] as Item;
 }
-
-/** Returns what the command has printed, without its white space. */
-async function run(walk: Walk, command: string): Promise<string> {
-  const { terminal } = walk.tab;
-  const number = ++walk.commands;
-  const keys = terminal.locator('textarea');
-  await paste(keys, `out=$(${command}); clear; echo "[${number}:" $out "]"`);
-  await keys.press('Enter');
-  const printed = new RegExp(`\\[${number}:([^$]*)\\]`);
-  const read = async () => printed.exec((await terminal.locator('.xterm-rows').innerText()).replace(/\s/g, ''))?.[1];
-  await expect.poll(read, soon).toBeDefined();
-  return (await read()) ?? '';
-}
-
-const chip = ({ tab }: Walk) => tab.cluster.locator('.header .clock-chip');
 
 async function edit(walk: Walk): Promise<void> {
   const image = pick(walk, ['nginx:1.26', 'nginx:1.27', 'nginx:1.28', 'nginx:1.277']);
@@ -74,13 +54,12 @@ async function apply(walk: Walk): Promise<void> {
   await expect(chip(walk), 'an Apply shows the present').toHaveText(/^\s*Now/, soon);
 }
 
-async function whatIf(walk: Walk): Promise<true> {
+async function whatIf(walk: Walk): Promise<void> {
   await edit(walk);
   await runCommand(walk.tab, 'What if?');
   await expect(chip(walk)).toHaveText(/A copy/, soon);
   // Half of the time, the next move interrupts the run.
   if (walk.roll(2) === 0) await walk.tab.cluster.getByRole('progressbar').waitFor({ state: 'detached' });
-  return true;
 }
 
 async function change(walk: Walk): Promise<void> {
@@ -94,7 +73,7 @@ async function change(walk: Walk): Promise<void> {
 }
 
 async function request(walk: Walk): Promise<void> {
-  await run(walk, "curl -sm2 -o /dev/null $(kubectl get svc web -o jsonpath='{..ip}')");
+  await run(walk, curl);
   await expect(chip(walk), 'a trial gives way to a request').not.toHaveText(/A copy/, soon);
 }
 
@@ -107,6 +86,8 @@ async function undo(walk: Walk): Promise<void> {
   await toTop(walk);
   await change(walk);
   await chooseAction(walk.tab.cluster, 'Undo');
+  const done = message(walk.tab, 'Undone:');
+  await done.getByRole('button', { name: /^(?:Close|Dismiss)/ }).click();
 }
 
 async function drag(walk: Walk): Promise<void> {
@@ -122,9 +103,50 @@ async function drag(walk: Walk): Promise<void> {
   await expect(chip(walk)).toHaveText(/Replay|Repeated/, soon);
 }
 
-async function chooseTab(walk: Walk): Promise<void> {
+async function replay(walk: Walk): Promise<void> {
+  const { cluster } = walk.tab;
+  await change(walk);
   await toTop(walk);
-  await walk.tab.cluster.getByRole('tab', { name: pick(walk, ['Application', 'Architecture']) }).click();
+  await chooseAction(cluster, 'Replay your');
+  await cluster.getByRole('button', { name: 'Pause replay' }).click();
+  await cluster.getByRole('button', { name: 'Play replay' }).waitFor();
+}
+
+async function select(walk: Walk): Promise<void> {
+  const { cluster } = walk.tab;
+  await chooseTab(walk, 'Application');
+  const clear = cluster.getByRole('button', { name: 'Clear selection' });
+  // On a selected workload, Enter goes on to its pods.
+  if (await clear.isVisible()) await clear.click();
+  await clear.waitFor({ state: 'detached' });
+  await cluster.locator('kl-application [data-part="card deployments/default/web"]').press('Enter');
+  await clear.waitFor();
+}
+
+async function whatIfInBox(walk: Walk): Promise<void> {
+  const { cluster } = walk.tab;
+  await select(walk);
+  await cluster.getByRole('button', { name: 'Look Inside web', exact: true }).first().click();
+  await chooseAction(cluster, 'What if…');
+  const runAgain = cluster.getByRole('button', { name: 'Run again' });
+  await runAgain.waitFor();
+  if (walk.roll(2) === 0) return;
+  await runAgain.click();
+  await runAgain.waitFor({ state: 'detached' });
+  await cluster.getByRole('progressbar').waitFor({ state: 'detached' });
+}
+
+async function film(walk: Walk): Promise<void> {
+  await run(walk, `${curl}; ${curl}`);
+  await chooseTab(walk, 'Application');
+  await chooseAction(walk.tab.cluster, 'Watch the traffic');
+  await walk.tab.cluster.locator('kl-film').waitFor();
+}
+
+async function chooseTab(walk: Walk, name = pick(walk, ['Application', 'Architecture'])): Promise<void> {
+  await toTop(walk);
+  await walk.tab.cluster.getByRole('tab', { name }).click();
+  await expect(walk.tab.cluster.getByRole('tab', { name, selected: true })).toBeVisible(soon);
 }
 
 /** Back leaves exactly one level. */
@@ -140,56 +162,4 @@ async function toTop(walk: Walk): Promise<void> {
   while ((await walk.tab.cluster.locator('.back').count()) > 0) await back(walk);
   if (!/Now/.test(await chip(walk).innerText())) await walk.tab.cluster.getByRole('button', { name: 'To now' }).click();
   await expect(chip(walk)).toHaveText(/^\s*Now/, soon);
-}
-
-/** The trail, or else the selected tab. */
-function placeOf({ tab }: Walk): Promise<string[]> {
-  return tab.cluster.locator('.trail :is(.crumb, .crumb-here b), [role=tab][aria-selected=true]').allInnerTexts();
-}
-
-/**
- * A reload starts the cluster again from its stored state, so the steps of replays and requests are gone. The page then
- * shows the present, with the levels that were open.
- */
-async function reload(walk: Walk): Promise<void> {
-  const { tab } = walk;
-  const isLasting = (crumb: string) => /^(?:Application|Architecture|Legend|What if)/.test(crumb);
-  const before = (await placeOf(walk)).filter(isLasting);
-  const wasCopy = /A copy/.test(await chip(walk).innerText());
-  // The view saves its place 0.3 s after a change at the latest, and a command takes longer than that.
-  await run(walk, 'sleep 1');
-  await tab.page.reload();
-  await ready(tab);
-  await expect.poll(() => placeOf(walk), { ...soon, message: 'the place after a reload' }).toEqual(before);
-  await expect(chip(walk)).toHaveText(wasCopy ? /A copy/ : /^\s*Now/, soon);
-}
-
-/** The pods that the picture draws, by the end of their names. Undefined unless it claims to show the present. */
-async function podsOfPicture(walk: Walk): Promise<readonly string[] | undefined> {
-  const picture = walk.tab.cluster.locator('kl-application, kl-architecture');
-  if (!/^\s*Now/.test(await chip(walk).innerText()) || (await picture.count()) === 0) return undefined;
-  const names = await picture
-    .locator('[data-object^="pods/default/"]')
-    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('data-object')?.slice(-5) ?? ''));
-  return [...new Set(names)].sort();
-}
-
-async function podsOfKubectl(walk: Walk): Promise<readonly string[]> {
-  const names = await run(walk, 'kubectl get pods -o name');
-  return names
-    .split('pod/')
-    .slice(1)
-    .map((name) => name.slice(-5))
-    .sort();
-}
-
-/** The cluster keeps running, so the two may differ for a moment, but not for long. */
-export async function expectTrueScreen(walk: Walk): Promise<void> {
-  await expect(async () => {
-    if ((await podsOfPicture(walk)) === undefined) return;
-    const real = await podsOfKubectl(walk);
-    expect((await podsOfPicture(walk)) ?? real).toEqual(real);
-    walk.comparisons += 1;
-  }).toPass(soon);
-  await expect(walk.tab.cluster.locator('.error-message')).toHaveCount(0);
 }
