@@ -57,11 +57,13 @@ function named(column: string | undefined, value: Phrase, mark: Cell['mark']): P
 export function evidenceBlock(
   rows: readonly RankedRow[],
   source?: string,
-  more: unknown = nothing,
+  more: readonly TemplateResult[] = [],
 ): TemplateResult | typeof nothing {
   if (rows.length === 0) return nothing;
   const place = source === undefined ? nothing : html`<span class="evidence-source">${source}</span>`;
-  return html`<div class="evidence"><dl>${rows.map(row)}</dl>${more}${place}</div>`;
+  const isStacked = source !== undefined && more.length > 0;
+  const side = isStacked ? html`<div class="evidence-side">${place}${more}</div>` : [more, place];
+  return html`<div class="evidence"><dl>${rows.map(row)}</dl>${side}</div>`;
 }
 
 /** The card shows two rows, or one if it lacks room. Its style sheet chooses the count that fits. */

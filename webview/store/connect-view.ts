@@ -7,7 +7,8 @@ import { isOpen } from './levels.ts';
 import { Navigator } from './navigation.ts';
 import type { BoxPainter } from './saved-picture.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
-import { rememberChanges, type ScreenMemory } from './screen-memory.ts';
+import { rememberChanges } from './remember-changes.ts';
+import type { ScreenMemory } from './screen-memory.ts';
 import type { ViewStore } from './view-store.ts';
 
 export interface ConnectedView {

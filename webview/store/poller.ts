@@ -26,7 +26,7 @@ export class Poller {
   #seenTrace = '';
   #seenTimeline = '';
   #lastPoll = 0;
-  #lastTimeline = 0;
+  #lastTimeline = Number.NEGATIVE_INFINITY;
   /** The request that the user followed before the page was reloaded, or 0. */
   #restored: SpanId = 0;
   #onReplayLost: (() => void) | undefined;

@@ -2,13 +2,11 @@
 // answers to requests, so it stays in the extension's memory, and never reaches the disk.
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import { type Basis, basisOf, isOutdated } from './basis.ts';
-import type { HostLink } from './host-link.ts';
 import type { Level } from './levels.ts';
 import { withoutWhatIfs } from './reduce-levels.ts';
 import { clusterNow, withScene, withSubject } from './reduce-subject.ts';
 import { pictureOf, sceneOf } from './subject.ts';
 import type { ViewState } from './view-state.ts';
-import type { ViewStore } from './view-store.ts';
 
 type Remembered =
   | 'subject'
@@ -27,22 +25,6 @@ export interface ScreenMemory extends Pick<ViewState, Remembered> {
   readonly task: string;
 }
 
-type Field = keyof ScreenMemory;
-
-/** Gives the extension each field of the memory when it has changed. */
-export function rememberChanges(store: ViewStore, { extension }: HostLink): void {
-  let sent: ScreenMemory | undefined;
-  store.subscribe(() => {
-    // The memory of the previous page arrives before the first state of the lab.
-    if (store.state.lab === undefined) return;
-    const [before, memory] = [sent, memoryOf(store.state)];
-    sent = memory;
-    for (const field of Object.keys(memory) as Field[]) {
-      if (before === undefined || !isSame(field, before, memory)) extension.remember({ field, value: memory[field] });
-    }
-  });
-}
-
 /** Call this when the page has the state of the extension, and nothing from the cluster yet. */
 export function withMemory(state: ViewState, memory: ScreenMemory, lab: LabState | null): ViewState {
   const { basis, task, subject, levels, ...others } = memory;
@@ -55,7 +37,7 @@ export function withMemory(state: ViewState, memory: ScreenMemory, lab: LabState
   return isOutdated(basis, lab) ? overtaken(recalled) : recalled;
 }
 
-function memoryOf(state: ViewState): ScreenMemory {
+export function memoryOf(state: ViewState): ScreenMemory {
   const { subject, levels, lastTrial, filmPlace, isExplained, unfolded, showsEveryMessage, showsAllParts } = state;
   const { step, walk } = pictureOf(state);
   const isReplay = step > 0 && walk === undefined;
@@ -76,24 +58,6 @@ function memoryOf(state: ViewState): ScreenMemory {
 
 function taskOf({ lesson }: ViewState): string {
   return lesson === undefined ? '' : JSON.stringify([lesson.title, lesson.hidesCauses]);
-}
-
-function isSame(field: Field, a: ScreenMemory, b: ScreenMemory): boolean {
-  if (a[field] === b[field]) return true;
-  if (field === 'basis') return haveSameValues(a.basis, b.basis);
-  if (field !== 'levels' || a.levels.length !== b.levels.length) return false;
-  const others = b.levels.map(withoutLiveData);
-  return a.levels.map(withoutLiveData).every((level, depth) => haveSameValues(level, others[depth] ?? {}));
-}
-
-/** An open box changes several times a second, and a new page asks for it again anyway. */
-function withoutLiveData(level: Level): object {
-  return level.kind === 'box' ? { ...level, box: level.box?.title } : level;
-}
-
-function haveSameValues(a: object, b: object): boolean {
-  const [first, second] = [new Map(Object.entries(a)), new Map(Object.entries(b))];
-  return [...first.keys(), ...second.keys()].every((key) => first.get(key) === second.get(key));
 }
 
 /** The extension says whether these are open, and what they show. */

@@ -94,11 +94,13 @@ async function drag(walk: Walk): Promise<void> {
   await toTop(walk);
   const { page, cluster } = walk.tab;
   const rail = await cluster.getByRole('slider', { name: 'Time' }).boundingBox();
-  if (rail === null) throw new Error('The timeline is not on screen.');
+  // Deadlines stand to the right of the handle, and a drag to there stays in the present.
+  const now = await cluster.locator('.history .handle').boundingBox();
+  if (rail === null || now === null) throw new Error('The timeline is not on screen.');
   const y = rail.y + rail.height / 2;
-  await page.mouse.move(rail.x + rail.width - 2, y);
+  await page.mouse.move(now.x + now.width / 2, y);
   await page.mouse.down();
-  await page.mouse.move(rail.x + (rail.width * walk.roll(80)) / 100, y, { steps: 8 });
+  await page.mouse.move(rail.x + ((now.x - rail.x) * walk.roll(60)) / 100, y, { steps: 8 });
   await page.mouse.up();
   await expect(chip(walk)).toHaveText(/Replay|Repeated/, soon);
 }
