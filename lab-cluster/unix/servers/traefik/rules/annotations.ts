@@ -88,7 +88,7 @@ export function impossibleMiddleware(
     .find(({ provider }) => !['internal', 'file', ...providers].includes(provider.replace(/^plugin-.*/, 'plugin')));
 }
 
-export function isSimulated(key: string): boolean {
+function isSimulated(key: string): boolean {
   return key.startsWith(PREFIX) && SIMULATED.test(key.slice(PREFIX.length).toLowerCase());
 }
 
