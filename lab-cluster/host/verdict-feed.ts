@@ -97,7 +97,8 @@ export class VerdictFeed implements LabFeature {
     };
     if (signature() === kept.signature) return kept.verdicts;
     const startMs = platform.nowMs();
-    if (startMs >= kept.nextMs) {
+    // A paused cluster loses no speed by this, and its picture must not lack a problem for seconds.
+    if (startMs >= kept.nextMs || this.#lab.pace.paused) {
       kept.verdicts = keepUnchanged(kept.verdicts, this.#now(cluster, startMs));
       kept.signature = signature();
       const endMs = platform.nowMs();

@@ -152,8 +152,10 @@ const withProblems = [
   { name: 'explained-failure', do: ['typo', 'skip~20000'], open: true },
   {
     name: 'every cause of a problem leads to an object, or to a step with its trace',
-    open: true,
     async use(page) {
+      // Explain is about what the card says when it's opened.
+      await answer(page, 'typo cannot start');
+      await page.keyboard.press('w');
       const causes = page.locator('.chain li');
       await causes.first().waitFor();
       const amount = await causes.count();

@@ -7,7 +7,8 @@ import { chip, run, soon, type Walk } from './walk.ts';
 
 type Move = (walk: Walk) => Promise<unknown>;
 
-const curl = "curl -sm2 -o /dev/null $(kubectl get svc web -o jsonpath='{..ip}')";
+/** The view gets at most four paths a second, so a request's path opens a moment after its answer. */
+const curl = "curl -sm2 -o /dev/null $(kubectl get svc web -o jsonpath='{..ip}'); sleep 1";
 
 export const moves: Readonly<Record<string, Move>> = {
   Apply: apply,
