@@ -1,5 +1,6 @@
 // Tests minikube and kind in a terminal of the editor: the question, and what saving and time travel do afterwards.
 import { expect, test } from 'vitest';
+import { diagramWithoutCauses } from '../explain/symptoms/diagram.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import { createApplication } from '../manifests/application/application.ts';
 import { diagramOf } from '../manifests/application/diagram/diagram.ts';
@@ -139,7 +140,7 @@ test.each([
       isIgnored ? ['policy-not-enforced'] : [],
     );
     const live = createApplication({ scope: 'cluster', objects });
-    expect(JSON.stringify(diagramOf(live, { hidesCauses: true }))).not.toContain('not enforced');
+    expect(JSON.stringify(diagramWithoutCauses(diagramOf(live)))).not.toContain('not enforced');
     expect(JSON.stringify(diagramOf(live))).toContain(isIgnored ? '"not enforced"' : '"no calls in"');
   },
   60_000,

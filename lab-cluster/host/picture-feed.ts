@@ -1,5 +1,5 @@
 // Sends the changes of the picture to the cluster view while it is open, at a limited rate.
-import { withoutCauses } from '../explain/view-model/symptoms.ts';
+import { withoutCauses } from '../explain/symptoms/picture.ts';
 import { withVerdicts } from '../explain/view-model/verdict-rows.ts';
 import { type Cluster, createPictureDiffer, etcdSignature, type Micros, type Verdicts } from '../index.ts';
 import type { Platform } from './pace.ts';

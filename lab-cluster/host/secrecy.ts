@@ -1,6 +1,6 @@
 // Says for each lab method what it may tell a learner who must find the causes alone, in a drill or an exam. Every
 // request passes here, so a screen can draw whatever it gets. A method that is missing from the table doesn't compile.
-import { explanationWithoutCauses, flowWithoutCauses, withoutCauses } from '../explain/view-model/symptoms.ts';
+import { explanationWithoutCauses, flowWithoutCauses, withoutCauses } from '../explain/symptoms/picture.ts';
 import { ExamFeed } from './exam-feed.ts';
 import type { Lab } from './lab.ts';
 import type { LabMethod, LabMethods } from './protocol.ts';

@@ -31,25 +31,17 @@ const presences: Readonly<Record<Card['presence'], string>> = {
 };
 const order: readonly Card['role'][] = ['outside', 'route', 'workload', 'service', 'custom', 'data'];
 
-/**
- * Problems come first, then one section for each namespace, then assumptions. With `hidesCauses`, nothing tells where a
- * link breaks.
- */
-export function describeDiagram(
-  diagram: Diagram,
-  traffic: Traffic,
-  { hidesCauses = false } = {},
-): readonly Description[] {
+/** Problems come first, then one section for each namespace, then assumptions. */
+export function describeDiagram(diagram: Diagram, traffic: Traffic): readonly Description[] {
   const cards = new Map(diagram.cards.map((card) => [card.key, card]));
   const broken = new Set(diagram.problems.map(({ line }) => line));
   const links = new Map<string, string[]>();
   for (const line of diagram.lines) {
     const [from, to] = [cards.get(line.from), cards.get(line.to)];
     const isBroken = line.isBroken === true || broken.has(line.key);
-    // A broken selector leads to its near miss.
-    if (from === undefined || to === undefined || (isBroken && hidesCauses && line.role === 'selects')) continue;
+    if (from === undefined || to === undefined) continue;
     const target = `${titleOf(to)}${to.namespace === from.namespace || to.namespace === '' ? '' : ` in ${to.namespace}`}`;
-    const text = lineText(line, target, traffic[line.key], { isBroken: isBroken && !hidesCauses });
+    const text = lineText(line, target, traffic[line.key], { isBroken });
     if (links.get(line.from)?.push(text) === undefined) links.set(line.from, [text]);
   }
   const sections = new Map<string, Entry[]>([['', []]]);
@@ -63,7 +55,7 @@ export function describeDiagram(
     ];
     sections.get(card.namespace)?.push({ key: card.key, name: titleOf(card), sentences });
   }
-  const problems = (hidesCauses ? [] : diagram.problems).map(({ object, title, sentence, repair, place }) => {
+  const problems = diagram.problems.map(({ object, title, sentence, repair, place }) => {
     // The sentence begins with a kind and a name.
     const name = sentence.split(' ', 2).join(' ');
     const see = place === undefined ? [] : [`See ${place.file}, line ${place.line}.`];

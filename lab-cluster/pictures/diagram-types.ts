@@ -111,6 +111,8 @@ export interface Tag {
   readonly role: 'autoscaler' | 'budget' | 'policy';
   /** `HPA 4 to 8`, `PDB min 1`, `only from web`. */
   readonly text: string;
+  /** Of a policy that nothing enforces: the text that it would have otherwise. */
+  readonly intended?: string | undefined;
 }
 
 export interface Line {
@@ -127,6 +129,8 @@ export interface Line {
   readonly label: string;
   /** The link is not whole. Its problem follows only when it has lasted. */
   readonly isBroken?: true | undefined;
+  /** It shows only what was probably meant: it leads to the near miss of a selector. */
+  readonly isGuess?: true | undefined;
   /** Of a `selects` line: the keys of the pods that are endpoints. */
   readonly endpoints?: readonly string[] | undefined;
 }

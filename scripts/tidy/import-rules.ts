@@ -446,6 +446,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'migrations/window-layout.ts',
       'migrations/view-levels.ts',
       'explain/judge/machinery.ts',
+      'explain/symptoms',
       ...['architecture', 'own-rows.ts', 'row-order.ts', 'etcd-words.ts', 'process-names.ts'].map(
         (name) => `explain/view-model/${name}`,
       ),

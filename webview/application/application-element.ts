@@ -48,9 +48,8 @@ export class ApplicationElement extends ViewElement {
   @query('kl-picture-tools') private readonly tools!: PictureTools | null;
 
   readonly #layer = new PartLayer();
-  readonly #described = memo(
-    (...[diagram, traffic, hidesCauses]: [Scene['diagram'], Scene['traffic'], boolean | undefined]) =>
-      describeDiagram(diagram, traffic ?? {}, { hidesCauses: hidesCauses === true }),
+  readonly #described = memo((diagram: Scene['diagram'], traffic: Scene['traffic']) =>
+    describeDiagram(diagram, traffic ?? {}),
   );
   readonly #keepSight = keepEqual<Box>();
   /** Reading it from the element would make the browser lay out the page. */
@@ -79,7 +78,7 @@ export class ApplicationElement extends ViewElement {
     this.#drawing = drawing;
     if (drawing === undefined) return html`<div class="paper kl-dotted"></div>`;
     const { scene, hidden, view, scale, isEmpty } = drawing;
-    if (state.textView) return textView(this.#described(scene.diagram, scene.traffic, scene.hidesCauses));
+    if (state.textView) return textView(this.#described(scene.diagram, scene.traffic));
     const isFolded = state.drawing.toggled.some((name) =>
       hidden.namespaces.some((row) => row.name === name && row.isFolded),
     );

@@ -1,5 +1,6 @@
 // Turns the state of the view into the parts of the Application picture. It repeats no step whose inputs are the same.
 import { hidesExplanations } from '../store/hidden-explanations.ts';
+import { diagramWithoutCauses } from '../../lab-cluster/explain/symptoms/diagram.ts';
 import type { Diagram, Traffic } from '../../lab-cluster/pictures/diagram-types.ts';
 import { boundsOf } from '../../lab-cluster/pictures/layout/boxes.ts';
 import type { Box, Measure } from '../../lab-cluster/pictures/layout-types.ts';
@@ -34,6 +35,7 @@ class Drawer {
   #source = '';
   readonly #keepTroubles = keepEqual<readonly Trouble[]>();
   readonly #hidden = memo(hiddenOf);
+  readonly #withoutCauses = memo(diagramWithoutCauses);
   readonly #painted = memo(painted);
   readonly #overview = new Overview();
 
@@ -46,11 +48,12 @@ class Drawer {
     const { drawing: choices, subject } = state;
     const preview = previewOf(state);
     const application = shownApplication(state);
-    const diagram = preview?.diagram ?? application?.diagram;
-    if (diagram === undefined) return undefined;
+    const whole = preview?.diagram ?? application?.diagram;
+    if (whole === undefined) return undefined;
     const report = shownReport(state);
     if (report !== undefined)
-      return this.#overview.draw(diagram, { ...size, measure }, report === 'known' ? state.known : undefined);
+      return this.#overview.draw(whole, { ...size, measure }, report === 'known' ? state.known : undefined);
+    const diagram = hidesExplanations(state) ? this.#withoutCauses(whole) : whole;
     const source = JSON.stringify([preview?.title, choices.toggled, state.endedClusters]);
     if (source !== this.#source) this.forget();
     this.#source = source;
@@ -62,7 +65,7 @@ class Drawer {
     const selected =
       subject.kind === 'preview' ? subject.selected : selectedName(state) || objectOfStep(state, diagram);
     const outlined = selected || (subject.kind === 'cluster-now' ? state.underCursor : '');
-    const marks = [outlined, current?.note, choices.filter.trim(), hidesExplanations(state)] as const;
+    const marks = [outlined, current?.note, choices.filter.trim()] as const;
     const picture = this.#painted(arrangement, application?.traffic, choices.zoom, ...marks);
     const boxes = subjectBoxes(picture, { selected, current });
     return {
@@ -83,24 +86,14 @@ function objectOfStep(state: ViewState, diagram: Diagram): string {
   return currentStep(state)?.objects.find((object) => cardOf(diagram, object) !== undefined) ?? '';
 }
 
-type Marks = readonly [selected: string, currentProblem: string | undefined, filter: string, hidesCauses: boolean];
+type Marks = readonly [selected: string, currentProblem: string | undefined, filter: string];
 
 function painted(arrangement: Arrangement, traffic: Traffic | undefined, zoom: number, ...marks: Marks) {
   const { diagram, wish, layout } = arrangement;
-  const [selected, currentProblem, filter, hidesCauses] = marks;
+  const [selected, currentProblem, filter] = marks;
   const scale = layout.scale * zoom;
   const room = { x: 0, y: 0, width: wish.width / scale, height: wish.height / scale };
-  const scene: Scene = {
-    diagram,
-    layout,
-    measure: wish.measure,
-    traffic,
-    selected,
-    currentProblem,
-    filter,
-    hidesCauses,
-    room,
-  };
+  const scene: Scene = { diagram, layout, measure: wish.measure, traffic, selected, currentProblem, filter, room };
   const parts = paint(scene);
   const used = boundsOf(parts.filter(({ role }) => role !== 'decoration').map(({ box }) => box));
   // Empty paper and a shadow at the edge must not make a picture scroll that fits.

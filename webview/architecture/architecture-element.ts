@@ -17,6 +17,7 @@ import { emptyPicture, type Picture } from '../store/picture.ts';
 import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import { architectureOf } from '../../lab-cluster/explain/view-model/architecture/architecture-of.ts';
+import { architectureWithoutCauses, flowWithoutWords } from '../../lab-cluster/explain/symptoms/architecture.ts';
 import { runBeads } from './beads.ts';
 import styles from './architecture-element.css' with { type: 'text' };
 
@@ -44,14 +45,16 @@ export class ArchitectureElement extends ViewElement {
   #opened: string | undefined;
 
   /** The arguments of these two only say when to compute again. */
-  readonly #cluster = memo((..._changes: unknown[]) => architectureOf(this.picture, this));
+  readonly #cluster = memo((..._changes: unknown[]) =>
+    (this.hidesCauses ? architectureWithoutCauses : architectureOf)(this.picture, this),
+  );
   readonly #paint = memo((cluster: Architecture, ..._changes: unknown[]) => {
     const { width, height, flow, step, selected, taught, isLive, picture, nowUs = picture.timeUs } = this;
     // A node stays opened while the user selects what is in it.
     const machine = [...cluster.planes, ...cluster.workers].find((each) => holds(each, selected))?.name;
     this.#opened = selected === `nodes/${machine}` || machine === this.#opened ? machine : undefined;
     const choices = {
-      flow,
+      flow: flow && this.hidesCauses ? flowWithoutWords(flow) : flow,
       step,
       selected,
       taught,

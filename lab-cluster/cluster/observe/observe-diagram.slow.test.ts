@@ -10,7 +10,7 @@ import { looksIn } from '../../pictures/legend/looks.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
 import type { ClusterPicture } from '../../explain/view-model/picture-types.ts';
-import { withoutCauses } from '../../explain/view-model/symptoms.ts';
+import { withoutCauses } from '../../explain/symptoms/picture.ts';
 import { trafficAt } from './observe-traffic.ts';
 import { createEarlyCallTest } from './requests/early-calls.ts';
 import { RequestEnds } from './requests/request-ends.ts';

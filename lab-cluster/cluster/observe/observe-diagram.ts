@@ -7,6 +7,8 @@ import { diagramOf, type Observed } from '../../manifests/application/diagram/di
 import { wiringOf } from '../../manifests/application/diagram/wiring.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import type { Diagram } from '../../pictures/diagram-types.ts';
+import { diagramWithoutCauses } from '../../explain/symptoms/diagram.ts';
+import { loopSymptoms } from '../../explain/symptoms/picture.ts';
 import type { Verdicts } from '../../explain/view-model/picture-types.ts';
 import {
   podKey,
@@ -79,14 +81,15 @@ export class DiagramObserver {
       uncounted,
       assumed,
       workload(key, object) {
-        return runningFacts(store.objectAt(key, timeUs) ?? object, running(key), { hidesCauses }, application.around);
+        return runningFacts(store.objectAt(key, timeUs) ?? object, running(key), application.around);
       },
       endpoints(service, workload) {
         const ready = new Set(slices.get(service)?.flatMap(readyPods));
         return running(workload).pods.flatMap(({ row }) => (ready.has(row.uid) ? [podKey(row)] : []));
       },
     };
-    return diagramOf(application, { observed, hidesCauses, looks: this.looks.all });
+    const diagram = diagramOf(application, { observed, looks: this.looks.all });
+    return hidesCauses ? diagramWithoutCauses(diagram) : diagram;
   }
 
   #running(
@@ -95,7 +98,7 @@ export class DiagramObserver {
   ): (key: string) => RunningWorkload {
     const { picture, pods } = this.#pictures.workloadsAt(timeUs);
     return runningWorkloads(
-      hidesCauses ? picture : judgedWorkloads(picture, broken, callers),
+      hidesCauses ? { ...picture, loops: picture.loops.map(loopSymptoms) } : judgedWorkloads(picture, broken, callers),
       pods,
       wiringOf(application, 'default').hosts,
     );

@@ -49,13 +49,7 @@ export function podKey({ namespace, name }: PodRow): string {
   return `pods/${namespace}/${name}`;
 }
 
-/** That a workload is paused or suspended is a cause, so a drill leaves it out. */
-export function runningFacts(
-  object: KubeObject,
-  { loop, pods }: RunningWorkload,
-  { hidesCauses }: { readonly hidesCauses: boolean },
-  around: Surroundings,
-): WorkloadFacts {
+export function runningFacts(object: KubeObject, { loop, pods }: RunningWorkload, around: Surroundings): WorkloadFacts {
   const trouble = troubleOf(loop, pods);
   const hasVersions =
     pods.some(({ row }) => row.version === 'old') && new Set(pods.map(({ pod }) => imagesOf(pod))).size > 1;
@@ -64,7 +58,7 @@ export function runningFacts(
   const progress = isRolling && toUpdate > 0 ? `${Math.min(updated, toUpdate)} of ${toUpdate} updated` : '';
   const isTask = object.kind === 'Job' || object.kind === 'CronJob';
   const isHeld = loop?.reason === 'paused' || loop?.reason === 'suspended';
-  const remark = (isHeld ? !hidesCauses : isTask) ? (loop?.reason ?? '') : '';
+  const remark = isHeld || isTask ? (loop?.reason ?? '') : '';
   const changed = hasVersions ? changedContainer(pods) : undefined;
   return {
     room: roomOf(object),

@@ -120,7 +120,8 @@ export interface Architecture {
   /** By workload. */
   readonly looks: ReadonlyMap<string, Look | undefined>;
   readonly construction: Construction | undefined;
-  readonly hidesCauses: boolean;
+  /** Replaces the remark beside the title of the control plane. */
+  readonly remark?: readonly string[];
 }
 
 export interface ArchitectureScene {

@@ -12,6 +12,7 @@ export interface Arrow {
   readonly message: Message;
   readonly path: Path;
   readonly labels: readonly string[];
+  readonly isFailed: boolean;
   readonly isCurrent: boolean;
 }
 
@@ -47,7 +48,14 @@ export function arrowsOfStep(sheet: Sheet, step: FlowStep): readonly Arrow[] {
     for (const path of paths) {
       const key = path.map(pair).join();
       if (path.length === 0 || (arrows.has(key) && !message.isFailed)) continue;
-      arrows.set(key, { message, path, labels: path === main ? labels : [], isCurrent: step === sheet.current });
+      const isFailed = path === main && message.isFailed === true;
+      arrows.set(key, {
+        message,
+        path,
+        labels: path === main ? labels : [],
+        isFailed,
+        isCurrent: step === sheet.current,
+      });
     }
   }
   return [...arrows.values()];
@@ -78,28 +86,24 @@ export function shownArrows(sheet: Sheet): readonly Arrow[] {
 }
 
 export function addArrows(sheet: Sheet, arrows: readonly Arrow[]): void {
-  for (const [index, { message, path, isCurrent, labels }] of arrows.entries()) {
-    const fails = message.isFailed === true && labels.length > 0;
-    const ink = fails ? 'bad' : isCurrent ? 'lit' : 'store';
+  for (const [index, { message, path, isCurrent, isFailed }] of arrows.entries()) {
+    const ink = isFailed ? 'bad' : isCurrent ? 'lit' : 'store';
     const width = isCurrent ? 2.3 : 1.6;
     const length = lengthOf(path);
     sheet.add('arrows', { key: `arrow ${index}`, role: 'line' }, (pen) =>
-      pen.group(
-        { data: ['span', String(message.span)], hover: sheet.cluster.hidesCauses ? '' : (message.labels[0] ?? '') },
-        () => {
-          pen.solids.push(...boxesAlong(path, 1));
-          const halo = ink === 'store' ? undefined : (`${ink}Halo` as const);
-          if (isCurrent && halo) {
-            pen.raw('<g opacity=".13">');
-            paintArrow(pen, pieceOf(path, 2, length - 4), { ink: halo, width: width + 4, head: 0 });
-            pen.raw('</g>');
-          }
-          const head = isCurrent && length > 14 ? 7.5 : 5.5;
-          paintArrow(pen, path, { ink, width, head, line: message.kind === 'watch' ? 'dashed' : 'solid' });
-          const end = pieceOf(path, 0, length - 18).at(-1);
-          if (fails && isCurrent && end && length > 30) paintSign(pen, 'cross', end, 'bad', 6);
-        },
-      ),
+      pen.group({ data: ['span', String(message.span)], hover: message.labels[0] ?? '' }, () => {
+        pen.solids.push(...boxesAlong(path, 1));
+        const halo = ink === 'store' ? undefined : (`${ink}Halo` as const);
+        if (isCurrent && halo) {
+          pen.raw('<g opacity=".13">');
+          paintArrow(pen, pieceOf(path, 2, length - 4), { ink: halo, width: width + 4, head: 0 });
+          pen.raw('</g>');
+        }
+        const head = isCurrent && length > 14 ? 7.5 : 5.5;
+        paintArrow(pen, path, { ink, width, head, line: message.kind === 'watch' ? 'dashed' : 'solid' });
+        const end = pieceOf(path, 0, length - 18).at(-1);
+        if (isFailed && isCurrent && end && length > 30) paintSign(pen, 'cross', end, 'bad', 6);
+      }),
     );
   }
 }

@@ -93,7 +93,7 @@ function addFrame(sheet: Sheet, right: number): void {
 
 function remarkOf(sheet: Sheet): readonly [readonly string[], TextLook] {
   const { cluster, plan } = sheet;
-  if (cluster.hidesCauses) return [['faults are hidden in this task', 'faults are hidden'], { ink: 'text' }];
+  if (cluster.remark) return [cluster.remark, { ink: 'text' }];
   if (plan.isSplit && cluster.etcd.state === 'down')
     return [[`etcd: ${cluster.etcd.trouble}, so nothing can change`], BAD];
   if (cluster.api.state === 'absent') return [['not started yet'], JOB];

@@ -23,7 +23,7 @@ export function addCaptions(sheet: Sheet, arrows: readonly Arrow[]): void {
   const { plan, cluster } = sheet;
   const { row, balancer } = plan;
   const said = new Set<string | undefined>();
-  const labelled = cluster.hidesCauses ? [] : arrows.filter(({ isCurrent, labels }) => isCurrent && labels.length > 0);
+  const labelled = arrows.filter(({ isCurrent, labels }) => isCurrent && labels.length > 0);
   // What a component does matters more than what it saw.
   for (const arrow of labelled.sort(
     (a, b) => Number(a.message.kind === 'watch') - Number(b.message.kind === 'watch'),

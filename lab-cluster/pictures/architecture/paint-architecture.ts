@@ -55,9 +55,10 @@ export function paintArchitecture(scene: ArchitectureScene): PaintedArchitecture
     parts: sheet.parts,
     stops: sheet.stops,
     pathsOf: (step) =>
-      (step === sheet.current ? arrows.filter(({ isCurrent }) => isCurrent) : arrowsOfStep(sheet, step)).map(
-        ({ path }) => path,
-      ),
+      (step.number === sheet.current?.number
+        ? arrows.filter(({ isCurrent }) => isCurrent)
+        : arrowsOfStep(sheet, step)
+      ).map(({ path }) => path),
     heartbeatPath: (machine) =>
       sheet.nodeOf(machine) ? routeOf(sheet, { part: 'kubelet', machine }, { part: 'api' }) : [],
   };

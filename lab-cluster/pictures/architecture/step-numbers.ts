@@ -43,7 +43,7 @@ export function addNumbers(sheet: Sheet): void {
       pile.length === 0 ? '' : ` Earlier here: ${pile.map((each) => `step ${each.step.number}`).join(', ')}.`;
     const box = around(centre, 9);
     const ink = INKS[stepState(step) ?? 'done'];
-    const label = sheet.cluster.hidesCauses ? `Step ${step.number}` : `Step ${step.number}: ${sentence}${earlier}`;
+    const label = sentence === '' ? `Step ${step.number}` : `Step ${step.number}: ${sentence}${earlier}`;
     sheet.add('marks', { key: `step ${step.number}`, role: 'button', box, label }, (pen) =>
       pen.group({ data: ['step', String(step.number)] }, () => {
         pen.solids.push(box);

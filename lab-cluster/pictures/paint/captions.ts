@@ -260,11 +260,8 @@ export function presenceParts(situation: Situation, paper: Paper): readonly Part
 }
 
 /** Longest first. */
-function presenceWords(
-  { diagram, hidesCauses, linesTo, layout, placed, traffic }: Situation,
-  card: Card,
-): readonly string[] {
-  if (card.presence === 'missing' && !hidesCauses) {
+function presenceWords({ diagram, linesTo, layout, placed, traffic }: Situation, card: Card): readonly string[] {
+  if (card.presence === 'missing') {
     const isUncalled =
       diagram.source === 'cluster' &&
       linesTo.get(card.key)?.every(({ key, evidence }) => evidence === 'named' && !traffic?.[key]?.total);

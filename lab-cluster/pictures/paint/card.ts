@@ -20,13 +20,12 @@ export function cardPart(situation: Situation, card: Card, box: PlacedCard): Par
 }
 
 function inputsOf(situation: Situation, card: Card): readonly unknown[] {
-  const { layout, measure, diagram, hidesCauses, selected, problems, problemsOf, problemsOnLine, linesTo, linesFrom } =
-    situation;
+  const { layout, measure, diagram, selected, problems, problemsOf, problemsOnLine, linesTo, linesFrom } = situation;
   const isOwn = ({ key }: { readonly key: string }): boolean => key === selected;
   const isSelected =
     selected &&
     (isOwn(card) || card.standsFor?.includes(selected) || card.tags.some(isOwn) || card.workload?.pods.some(isOwn));
-  const inputs: unknown[] = [card, layout, measure, diagram.source, hidesCauses, isSelected ? selected : ''];
+  const inputs: unknown[] = [card, layout, measure, diagram.source, isSelected ? selected : ''];
   inputs.push(situation.filteredOut.has(card.key), isMarkedElsewhere(situation, card));
   for (const problem of problemsOf.get(card.key) ?? []) inputs.push(problem, problemState(situation, problem));
   for (const tag of card.tags) inputs.push(problems.some(({ object }) => object === tag.key));

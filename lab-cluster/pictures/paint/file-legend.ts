@@ -38,7 +38,7 @@ export function fileLegend(
   return { markup: pen.markup, width: Math.ceil(widest), height: widest === 0 ? 0 : y + ROW / 2 };
 }
 
-function lineEntries({ diagram, layout, hidesCauses }: Scene): readonly Entry[] {
+function lineEntries({ diagram, layout }: Scene): readonly Entry[] {
   const shown = new Set([...layout.cards, ...layout.lines].map(({ key }) => key));
   const cards = diagram.cards.filter(({ key }) => shown.has(key));
   const calls = diagram.lines.filter((line) => shown.has(line.key) && isCall(line));
@@ -74,7 +74,7 @@ function lineEntries({ diagram, layout, hidesCauses }: Scene): readonly Entry[] 
     18,
     (pen, x, y) => paintStateMark(pen, 'assumed', { x: x + 9, y }),
   );
-  add(diagram.problems.length > 0 && !hidesCauses, isPreview ? 'likely to fail' : 'failing', 16, (pen, x, y) =>
+  add(diagram.problems.length > 0, isPreview ? 'likely to fail' : 'failing', 16, (pen, x, y) =>
     paintStateMark(pen, 'failing', { x: x + 8, y }, 7.5),
   );
   return entries;

@@ -71,7 +71,7 @@ export function shownLines(situation: Situation): readonly ShownLine[] {
   const routesFrom = listsBy(layout.lines, ({ key }) => lines.get(key)?.from);
   const shown = layout.lines.flatMap((route): readonly ShownLine[] => {
     const line = lines.get(route.key);
-    if (line === undefined || route.points.length < 2 || revealsCause(situation, line)) return [];
+    if (line === undefined || route.points.length < 2) return [];
     const isBroken = situation.problemsOnLine.has(line.key);
     if (route.isQuiet && !isBroken && !mattersNow(situation, line)) return [];
     const isFaded = related !== undefined && isCall(line) && !related.has(line.key);
@@ -107,9 +107,9 @@ export function shownLines(situation: Situation): readonly ShownLine[] {
 }
 
 /** Whether a quiet line without a problem is drawn. */
-function mattersNow({ selected, traffic, hidesCauses }: Situation, line: Line): boolean {
+function mattersNow({ selected, traffic }: Situation, line: Line): boolean {
   if (selected === line.from || selected === line.to) return true;
-  return isCall(line) && ((traffic?.[line.key]?.failed ?? 0) > 0 || (line.isBroken === true && !hidesCauses));
+  return isCall(line) && ((traffic?.[line.key]?.failed ?? 0) > 0 || line.isBroken === true);
 }
 
 /** A cross that touches a second line would seem to break that one too, so it steps back along its own. */
@@ -149,15 +149,6 @@ function callerHue({ cards, linesTo }: Situation, line: Line) {
   const caller = cards.get(line.from);
   if (caller?.role !== 'route' || caller.look) return hueOf(caller);
   return hueOf(cards.get(linesTo.get(caller.key)?.find(({ role }) => role === 'routes')?.from ?? ''));
-}
-
-/** The line to a near miss is part of the answer. */
-function revealsCause({ hidesCauses, diagram }: Situation, line: Line): boolean {
-  return (
-    hidesCauses === true &&
-    line.role === 'selects' &&
-    diagram.problems.some((one) => one.line === line.key && one.path.includes('selector'))
-  );
 }
 
 function forked(situation: Situation, line: Line, route: RoutedLine): Pick<ShownLine, 'trunk' | 'branches'> {

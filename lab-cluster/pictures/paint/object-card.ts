@@ -139,9 +139,7 @@ function paintSelector(pen: Pen, situation: Situation, card: Card, box: PlacedCa
     card.labels.find((label) => wrong?.wrong?.value.includes(label) && !wrong.near?.value.includes(label)) ??
     card.labels[0];
   if (text === undefined) return;
-  const matches =
-    situation.linesFrom.get(card.key)?.some((line) => line.role === 'selects' && !line.isBroken) &&
-    !situation.hidesCauses;
+  const matches = situation.linesFrom.get(card.key)?.some((line) => line.role === 'selects' && !line.isBroken);
   const more = card.labels.length > 1 ? muted(` +${card.labels.length - 1}`) : [];
   const room = box.width - 34 - 2 * CHIP_PADDING - widthOf(pen.measure, more);
   const fits = widthOf(pen.measure, [{ text, face: 'mono' }]) <= room;

@@ -4,7 +4,6 @@ import type { Card, PodState } from '../diagram-types.ts';
 import type { PlacedCard } from '../layout-types.ts';
 import { lineKey } from '../line-key.ts';
 import { audit } from './audit.ts';
-import { fileLegend } from './file-legend.ts';
 import { paint } from './paint.ts';
 import { podCellSvg, podTileSvg } from '../legend/pod-tile.ts';
 import type { Part, Scene } from './scene.ts';
@@ -226,15 +225,6 @@ describe('notes', () => {
     expect(textsOf({ diagram: { ...shop.diagram, problems }, isSaved: true }, 'note selector')?.[0]).toBe(
       'roles/reader',
     );
-  });
-
-  test('a drill shows no note, no cross, no red outline and no line to the near miss', () => {
-    const scene = { ...shop, hidesCauses: true, currentProblem: 'selector' };
-    expect(paint(scene).flatMap(({ key, markup }) => (markup.includes('-bad') ? [key] : []))).toEqual([
-      `card ${KEYS.mailer}`,
-    ]);
-    expect(keysOf(scene, 'line')).not.toContain(`line ${lineKey(KEYS.dbService, KEYS.db)}`);
-    expect(fileLegend(scene, 2000).markup).not.toContain('>failing<');
   });
 });
 

@@ -30,7 +30,6 @@ test('a picture is the same whatever was painted before', () => {
     { traffic },
     { selected: pod },
     { filter: 'web' },
-    { hidesCauses: true },
     { currentProblem: diagram.problems.at(-1)?.key },
     { diagram: { ...diagram, problems: other.problems } },
     { diagram: { ...diagram, cards: other.cards } },

@@ -13,8 +13,6 @@ export interface Scene {
   readonly currentProblem?: string | undefined;
   /** Cards turn grey unless their name, kind, label or pod has this text. */
   readonly filter?: string | undefined;
-  /** In a drill: no notes and no crosses. */
-  readonly hidesCauses?: boolean | undefined;
   /** What the user sees of the paper, in the pixels of the layout. Notes may use it besides the layout's own area. */
   readonly room?: Box | undefined;
   /** A saved picture has every note, and nothing to click. */

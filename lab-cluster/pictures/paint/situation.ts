@@ -38,7 +38,7 @@ export function situationOf(scene: Scene): Situation {
   const cards = new Map(diagram.cards.map((card) => [card.key, card]));
   const lines = new Map(diagram.lines.map((line) => [line.key, line]));
   const linesTo = listsBy(diagram.lines, (line) => line.to);
-  const all = scene.hidesCauses ? [] : diagram.problems;
+  const all = diagram.problems;
   const current = all.find(({ key }) => key === currentProblem);
   const problems = current === undefined ? all : [current, ...all.filter((problem) => problem !== current)];
   return {

@@ -118,7 +118,7 @@ const lines = [
     endpoints: webPods.filter(({ state }) => state === 'ready').map(({ key }) => key),
   }),
   lineOf(KEYS.web, KEYS.dbService, 'calls', { evidence: 'seen' }),
-  lineOf(KEYS.dbService, KEYS.db, 'selects', { endpoints: [], isBroken: true }),
+  lineOf(KEYS.dbService, KEYS.db, 'selects', { endpoints: [], isBroken: true, isGuess: true }),
   lineOf(KEYS.mailer, KEYS.secret, 'needs', { isBroken: true }),
   lineOf(KEYS.mailer, KEYS.dbService, 'calls', { evidence: 'named', label: 'DB_HOST=db' }),
 ];

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
+import { diagramWithoutCauses } from '../../../lab-cluster/explain/symptoms/diagram.ts';
 import type { Diagram, Traffic } from '../../../lab-cluster/pictures/diagram-types.ts';
 import { boundsOf, grown } from '../../../lab-cluster/pictures/layout/boxes.ts';
 import { layOut } from '../../../lab-cluster/pictures/layout/lay-out.ts';
@@ -60,7 +61,8 @@ export class LeftClusterElement extends PictureElement {
   }
 
   /** With pods if their cards stay readable, and else as large as possible. */
-  #application(diagram: Diagram, traffic: Traffic): Painted {
+  #application(whole: Diagram, traffic: Traffic): Painted {
+    const diagram = this.picture?.step.startsWith('lesson/') === true ? whole : diagramWithoutCauses(whole);
     const withPods = this.#atLevel(diagram, traffic, 'pods');
     if (this.#scaleOf(withPods) >= READABLE_SCALE) return withPods;
     const withNames = this.#atLevel(diagram, traffic, 'names');
@@ -77,8 +79,7 @@ export class LeftClusterElement extends PictureElement {
       folded,
       measure,
     });
-    const hidesCauses = this.picture?.step.startsWith('lesson/') !== true;
-    const parts = paint({ diagram, layout, measure, traffic, hidesCauses, isSaved: true }).filter(
+    const parts = paint({ diagram, layout, measure, traffic, isSaved: true }).filter(
       ({ role }) => role !== 'note' && role !== 'caption',
     );
     return {

@@ -20,13 +20,13 @@ const LINK_FAULTS: Readonly<Record<string, 'cut' | 'weak'>> = {
   'lose-packets': 'weak',
 };
 
-/** `hidesNext` leaves out the scheduler's queue and the countdowns. */
-export function architectureOf(
-  picture: DrawnRows,
-  choice: PodChoice & { readonly hidesNext?: boolean } = {},
-): Architecture {
-  const hidesCauses = choice.hidesCauses === true;
-  const processes = new Processes(picture, { hidesCauses });
+export interface ArchitectureChoice extends PodChoice {
+  /** Leaves out the scheduler's queue and the countdowns. */
+  readonly hidesNext?: boolean;
+}
+
+export function architectureOf(picture: DrawnRows, choice: ArchitectureChoice = {}): Architecture {
+  const processes = new Processes(picture);
   const { faults } = processes;
   const marked = withFaults(picture, faults);
   const machines = machinesOf(picture);
@@ -36,7 +36,7 @@ export function architectureOf(
   const hubs = named('control-plane', 'api-balancer');
   const { construction } = picture;
   const scheduler = processes.component('kube-scheduler');
-  const shortage = hidesCauses ? undefined : shortageOf(picture);
+  const shortage = shortageOf(picture);
   const shown = (name: string): ShownMachine => ({
     ...machineOf(name, nodes.get(name), processes, hubs),
     // Under construction, the socket of the network plugin explains why a node is not ready.
@@ -67,7 +67,6 @@ export function architectureOf(
     countdowns: choice.hidesNext === true ? [] : (picture.due ?? []),
     looks: new Map(picture.loops.map((loop) => [loopObject(loop), ownLook(loop)])),
     construction,
-    hidesCauses,
   };
 }
 

@@ -7,7 +7,6 @@ import { isOwn, ownLook } from '../own-rows.ts';
 
 export interface PodChoice {
   readonly showsSystemPods?: boolean | undefined;
-  readonly hidesCauses?: boolean | undefined;
 }
 
 /** A row is replaced only when its pod changes, so a rollout computes few of them again. */
@@ -29,7 +28,7 @@ export function podsToShow(
     );
     const pod = fault ? withFault(usual, fault) : usual;
     const fails = pod.tile.state === 'failing';
-    const isShown = isOwn(row) || choice.showsSystemPods || (fails && !choice.hidesCauses);
+    const isShown = isOwn(row) || choice.showsSystemPods || fails;
     (fails ? failing : others).push(isShown ? pod : { ...pod, isHidden: true });
   }
   return [...failing, ...others];

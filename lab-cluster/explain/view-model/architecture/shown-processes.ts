@@ -12,14 +12,11 @@ export class Processes {
   readonly #picture: DrawnRows;
   readonly #rows: ReadonlyMap<string, ComponentRow>;
   readonly #versions: ReadonlyMap<string, Version>;
-  readonly #hidesCauses: boolean;
 
-  constructor(picture: DrawnRows, { hidesCauses }: { readonly hidesCauses: boolean }) {
+  constructor(picture: DrawnRows) {
     this.#picture = picture;
     this.#rows = new Map(picture.components.map((row) => [row.name, row]));
-    // In a drill, a component without a version would be the one that is down.
-    this.#versions = versionsOf(hidesCauses ? [] : picture.components);
-    this.#hidesCauses = hidesCauses;
+    this.#versions = versionsOf(picture.components);
     this.faults = picture.faults ?? [];
   }
 
@@ -35,7 +32,6 @@ export class Processes {
   one(key: string, machine: string, { isExpected = this.#picture.nodes.length > 0 } = {}): Process {
     const row = this.#rows.get(key);
     const plain = { key, machine, trouble: '', detail: '', version: this.#versions.get(key) };
-    if (this.#hidesCauses) return { ...plain, state: isExpected || row?.up ? 'up' : 'absent' };
     if (this.isOff(machine)) return { ...plain, state: 'down', detail: 'its node is off' };
     const fault = this.faults.findLast(({ processes }) => processes.includes(key));
     const detail = fault?.title ?? row?.problem ?? '';
@@ -70,7 +66,7 @@ export class Processes {
     const instances =
       rows.length > 0 ? rows.map(({ name, host }) => this.one(name, host)) : [this.one(key, 'control-plane')];
     const all = together(key, instances);
-    if (instances.length === 1 || this.#hidesCauses || all.state !== 'up') return all;
+    if (instances.length === 1 || all.state !== 'up') return all;
     const count = instances.filter(({ state, standing }) => state === 'up' && standing !== 'not ready').length;
     if (instances.some(({ standing }) => standing === 'leader'))
       return { ...all, summary: machineNames(all.machine).map((name) => `${name} leads`) };
@@ -91,14 +87,14 @@ export class Processes {
       const { name, host, role, absence } = member;
       const isAlone = picture.machines?.some((each) => each.name === host && each.role === 'etcd');
       const own = isAlone ? this.withMachine(name, host) : this.one(name, host);
-      if (this.#hidesCauses || (own.state === 'absent' && picture.nodes.length === 0)) return own;
+      if (own.state === 'absent' && picture.nodes.length === 0) return own;
       const detail = picture.etcd.length > 1 ? memberText(member) : own.detail;
       if (role === 'down')
         return { ...own, state: 'down', trouble: own.trouble || (this.isOff(host) ? '' : 'down'), detail };
       return { ...own, state: 'up', trouble: own.trouble || (absence ?? ''), standing: role, detail };
     });
     const all = together(instances.length === 1 ? (instances[0]?.key ?? '') : 'etcd', instances);
-    if (this.#hidesCauses || all.state === 'absent' || (instances.length === 1 && all.trouble !== '')) return all;
+    if (all.state === 'absent' || (instances.length === 1 && all.trouble !== '')) return all;
     const verdict = etcdVerdict(picture);
     if (verdict !== '') return { ...all, state: verdict === 'no leader' ? 'up' : 'down', trouble: verdict };
     const leader = instances.find(({ standing }) => standing === 'leader');

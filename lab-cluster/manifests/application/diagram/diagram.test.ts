@@ -220,7 +220,6 @@ test('a port that an unknown image does not declare is a doubt on its card, but 
     undefined,
     'it sends to port 8080, but its pods declare only port 3000',
   ]);
-  expect(runningDiagramOf(yaml, { hidesCauses: true }).cards.flatMap(({ doubt }) => doubt ?? [])).toEqual([]);
 });
 
 test('the namespace of an add-on is folded only beside an application', () => {

@@ -25,8 +25,6 @@ export interface DiagramOptions {
   readonly looks?: Looks | undefined;
   /** Finds the field of a problem in the files. */
   readonly placeOf?: ((object: KubeObject, path: Path) => Problem['place']) | undefined;
-  /** Leaves out problems, and the cards and lines that would show their causes. */
-  readonly hidesCauses?: boolean | undefined;
   readonly observed?: Observed | undefined;
 }
 
@@ -43,10 +41,10 @@ export interface Observed {
 }
 
 export function diagramOf(application: Application, options: DiagramOptions = {}): Diagram {
-  const { namespace = 'default', observed, hidesCauses = false } = options;
+  const { namespace = 'default', observed } = options;
   const sketch = wiringOf(application, namespace);
-  const problems = hidesCauses ? [] : problemsOf(sketch, options);
-  const visible = visiblePart(sketch, problems, { hidesCauses });
+  const problems = problemsOf(sketch, options);
+  const visible = visiblePart(sketch, problems);
   const cards = filled(sketch, visible.cards, visible.lines, options);
   const crossed = new Set(problems.map(({ line }) => line));
   const lines = visible.lines.map((line): Line => {
@@ -108,7 +106,7 @@ function filled(
     const { key, role } = plain;
     const object = sketch.objects.get(key);
     const before = running.get(key)?.presence === 'exists' ? running.get(key) : undefined;
-    const doubt = object && options.hidesCauses !== true ? doubtAbout(sketch.application, object) : undefined;
+    const doubt = object && doubtAbout(sketch.application, object);
     const card: Card = {
       ...plain,
       ...(before && { presence: 'exists' }),

@@ -105,12 +105,6 @@ test('an object without a card gets one for its problem', () => {
   );
 });
 
-test('a drill shows neither the problem, nor the near miss, nor the missing object', () => {
-  const yaml = [...typo, workload('mailer', 'image: nginx, envFrom: [{secretRef: {name: smtp}}]')].join('\n---\n');
-  const { cards, lines, problems } = runningDiagramOf(yaml, { hidesCauses: true });
-  expect([cards.map(({ name }) => name), lines, problems]).toEqual([['mailer', 'web', 'web'], [], []]);
-});
-
 test('the value of a Secret appears nowhere in the diagram', () => {
   const diagram = previewOf(
     [

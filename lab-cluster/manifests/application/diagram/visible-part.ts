@@ -1,5 +1,4 @@
-// Chooses the cards and lines that a diagram shows: in a preview what concerns the files, and in a drill nothing that
-// tells a cause.
+// Chooses the cards and lines that a diagram shows. A preview has only those that concern the files.
 import type { Card, CardKey, Diagram, Line, Problem } from '../../../pictures/diagram-types.ts';
 import { OUTSIDE } from '../../../pictures/line-key.ts';
 import { arePoliciesIgnored } from '../hazards/network/ignored-policy.ts';
@@ -7,21 +6,16 @@ import { grouped } from '../surroundings.ts';
 import { isData } from './data-cards.ts';
 import type { Sketch } from './sketch.ts';
 
-export function visiblePart(
-  sketch: Sketch,
-  problems: readonly Problem[],
-  { hidesCauses }: { readonly hidesCauses: boolean },
-): Pick<Diagram, 'cards' | 'lines'> {
+export function visiblePart(sketch: Sketch, problems: readonly Problem[]): Pick<Diagram, 'cards' | 'lines'> {
   let cards = [...sketch.cards.values()];
-  let lines = [...sketch.lines.values()];
+  let lines = [...sketch.lines.values()].map(
+    (line): Line => (sketch.guesses.has(line.key) ? { ...line, isGuess: true } : line),
+  );
   if (sketch.application.around.scope === 'files') {
     const kept = concerned(cards, lines, problems);
     cards = cards.filter(({ key }) => kept.has(key));
   }
-  if (hidesCauses) {
-    cards = cards.filter(({ presence }) => presence !== 'missing');
-    lines = lines.flatMap(({ isBroken: _, ...line }) => (sketch.guesses.has(line.key) ? [] : [line]));
-  } else if (arePoliciesIgnored(sketch.application.around)) cards = cards.map(withIgnoredPolicy);
+  if (arePoliciesIgnored(sketch.application.around)) cards = cards.map(withIgnoredPolicy);
   // An object that has no card, such as an autoscaler without its target, gets one while it has a problem.
   for (const key of new Set(
     problems.flatMap(({ card }) => (card === undefined || sketch.cards.has(card) ? [] : [card])),
@@ -38,7 +32,10 @@ export function visiblePart(
 }
 
 function withIgnoredPolicy(card: Card): Card {
-  return { ...card, tags: card.tags.map((tag) => (tag.role === 'policy' ? { ...tag, text: 'not enforced' } : tag)) };
+  return {
+    ...card,
+    tags: card.tags.map((tag) => (tag.role === 'policy' ? { ...tag, text: 'not enforced', intended: tag.text } : tag)),
+  };
 }
 
 function byKey(a: Card | Line, b: Card | Line): number {

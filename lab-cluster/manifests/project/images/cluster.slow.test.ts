@@ -62,7 +62,7 @@ test('a placeholder has the user and the variables of its Dockerfile', () => {
 
 test('the card of a running pod shows the port of its Dockerfile', () => {
   const [pod, { around }] = [cluster.objectAt('pods/default/usual') as KubeObject, cluster.parts.application.at()];
-  expect(runningFacts(pod, { loop: undefined, pods: [] }, { hidesCauses: false }, around).status).toBe('port 3000');
+  expect(runningFacts(pod, { loop: undefined, pods: [] }, around).status).toBe('port 3000');
 });
 
 test('a script with Windows line ends fails as with runc', () => {

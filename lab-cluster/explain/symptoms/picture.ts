@@ -1,7 +1,7 @@
 // What the lab tells during a drill: the states that `kubectl get` prints, without the faults and the messages that
 // name their causes.
 import type { Flow } from '../../pictures/flow-types.ts';
-import type { ClusterPicture, Explanation, LoopRow, PodRow } from './picture-types.ts';
+import type { ClusterPicture, Explanation, LoopRow, PodRow } from '../view-model/picture-types.ts';
 
 const plainRows = new WeakMap<PodRow | LoopRow, PodRow | LoopRow>();
 
@@ -23,7 +23,7 @@ export function flowWithoutCauses(flow: Flow): Flow {
 }
 
 /** Counts, such as `2 Pending`, and the result of a Job stay. */
-function loopSymptoms(loop: LoopRow): LoopRow {
+export function loopSymptoms(loop: LoopRow): LoopRow {
   const isResult = (loop.kind === 'Job' || loop.kind === 'CronJob') && loop.reason !== 'suspended';
   return isResult || /^\d/.test(loop.reason) ? loop : withoutReason(loop);
 }
