@@ -4,7 +4,7 @@ import { vscode } from './vscode.ts';
 import { host } from '#host';
 import { shippedPath } from './host/places.ts';
 import { Activities } from './activity/activities.ts';
-import { isMockExam } from './activity/activity.ts';
+import { isMockExam, isOwn } from './activity/activity.ts';
 import { watchCluster } from './activity/recovery.ts';
 import type { App } from './app.ts';
 import type { RegisteredCommand } from './commands/command.ts';
@@ -213,7 +213,16 @@ function createCoreServices(extension: vscode.ExtensionContext, app: () => App, 
   });
   const { secrecy } = activities;
   const appliedFiles = new AppliedFileIndex(lab, reader, manifests);
-  const clusterView = new ClusterView({ extension, lab, secrecy, columns, addresses, manifests, appliedFiles });
+  const clusterView = new ClusterView({
+    extension,
+    lab,
+    secrecy,
+    columns,
+    addresses,
+    manifests,
+    appliedFiles,
+    continuesOwnCluster: async () => isOwn(activities.current) && keeper.hasOwnCluster(),
+  });
   const seenVersions = new SeenVersions(extension.workspaceState);
   const liveFiles = new LiveFiles({
     api,

@@ -81,7 +81,7 @@ export interface ExtensionQueries {
   call(call: LabCall): Promise<unknown>;
   /** The script that draws open boxes. The page's security policy lets it load no file itself. */
   readBoxScript(): Promise<string>;
-  /** A saved What if has only the address of its file. */
+  /** A What if that was saved, or that runs again, has only the address of its file. */
   readTriedFile(wish: { readonly uri: string }): Promise<string>;
   /** The file and line of a field, as `api.yaml:34`. */
   findLine(wish: { readonly place: ManifestPlace }): Promise<string>;

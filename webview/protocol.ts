@@ -149,6 +149,8 @@ export interface EmptyState {
   readonly firstStep: FirstStep;
   /** The editor is switching to another cluster, so the view must not offer to start one. */
   readonly isClusterExpected: boolean;
+  /** The user's own cluster is saved, and a start continues it. */
+  readonly isClusterSaved: boolean;
 }
 
 /** The two pictures of the view. */
@@ -223,6 +225,8 @@ export interface StoredEditorState extends EmptyState {
   readonly waitingToOpen: string | undefined;
   /** The film of the newest check. */
   readonly film: ShownFilm | undefined;
+  /** A hash of the present text of each file that a What if has tried, by URI. */
+  readonly triedFiles: Readonly<Record<string, number>> | undefined;
 }
 
 /** The page stores the fields above, and turns these two into levels. */
@@ -235,6 +239,7 @@ export interface EditorState extends StoredEditorState {
 export const firstEditorState: StoredEditorState = {
   firstStep: { kind: 'openSample' },
   isClusterExpected: false,
+  isClusterSaved: false,
   sources: [],
   faultyLines: {},
   localPorts: [],
@@ -247,6 +252,7 @@ export const firstEditorState: StoredEditorState = {
   known: undefined,
   waitingToOpen: undefined,
   film: undefined,
+  triedFiles: undefined,
 };
 
 export interface StatePatch {

@@ -20,6 +20,7 @@ import { RunningActions } from './running-actions.ts';
 import { shareSurroundings } from './share-surroundings.ts';
 import { SharedState } from './shared-state.ts';
 import { ShownPlace } from './shown-place.ts';
+import { TriedFiles } from './tried-files.ts';
 import { ViewPanel } from './view-panel.ts';
 
 interface Services {
@@ -30,6 +31,8 @@ interface Services {
   readonly addresses: ServiceAddresses;
   readonly manifests: Manifests;
   readonly appliedFiles: AppliedFileIndex;
+  /** Whether Start Cluster would continue the user's own saved cluster. */
+  readonly continuesOwnCluster: () => Promise<boolean>;
 }
 
 export class ClusterView implements vscode.Disposable {
@@ -43,6 +46,7 @@ export class ClusterView implements vscode.Disposable {
   readonly empty: EmptyView;
   readonly results: ResultRelay;
   readonly films: FilmRelay;
+  readonly triedFiles: TriedFiles;
   readonly #lab: LabClient;
   readonly #secrecy: Secrecy;
   readonly #taskChanges = new Emitter<void>();
@@ -52,7 +56,7 @@ export class ClusterView implements vscode.Disposable {
   readonly onOtherTask = this.#taskChanges.event;
 
   constructor(services: Services) {
-    const { extension, lab, secrecy, columns, manifests, appliedFiles } = services;
+    const { extension, lab, secrecy, columns, appliedFiles } = services;
     const panel = new ViewPanel(extension.extensionUri, columns);
     const state = new SharedState(panel);
     this.#lab = lab;
@@ -61,7 +65,8 @@ export class ClusterView implements vscode.Disposable {
     this.state = state;
     this.memory = new PageMemory(lab, panel);
     this.relay = new LabRelay(lab, panel, appliedFiles.places, this.shown);
-    this.empty = new EmptyView(manifests, (part) => state.set(part));
+    this.empty = new EmptyView(services, (part) => state.set(part));
+    this.triedFiles = new TriedFiles(state);
     this.results = new ResultRelay(state, (navigation) => void this.showOutcome(navigation));
     this.films = new FilmRelay(state, {
       post: (navigation) => panel.post(navigation),
@@ -73,6 +78,7 @@ export class ClusterView implements vscode.Disposable {
       this.memory,
       this.relay,
       this.empty,
+      this.triedFiles,
       shareSurroundings(state, services),
       panel.onLoad(() => this.#greetPage()),
       panel.onLeave(() => this.#dropPage()),

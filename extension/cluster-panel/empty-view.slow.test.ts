@@ -29,3 +29,15 @@ test('it offers the folder while none of its manifests is on screen', () =>
     await user.closesTab('a.yaml');
     expect(await offered(user)).toEqual({ kind: 'applyFolder' });
   }));
+
+test('it says that the cluster is saved once that has stopped, and its button continues it', () =>
+  withUser({}, async (user) => {
+    await user.has(configMapText('own'), 1);
+    await user.runs('openClusterView');
+    await user.runs('stop');
+    await user.waits(2);
+    expect(stateInPage(user).isClusterSaved).toBe(true);
+    await user.does('clicks the button', () => callFromPage(user, { type: 'startCluster' }));
+    await user.waits(2);
+    expect(await user.get('/api/v1/namespaces/default/configmaps/own')).toMatchObject({ kind: 'ConfigMap' });
+  }));

@@ -1,21 +1,29 @@
-// Decides what the cluster view offers while it is empty: the manifest on screen, else the workspace's manifests, else
-// the sample.
+// Decides what the cluster view offers while it is empty: the user's saved cluster, and the manifest on screen, else
+// the workspace's manifests, else the sample.
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import type { EmptyState, FirstStep } from '../../webview/protocol.ts';
 import { manifestFiles, type Manifests } from '../editor/manifests.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import { vscode } from '../vscode.ts';
 
+interface Services {
+  readonly lab: LabClient;
+  readonly manifests: Manifests;
+  readonly continuesOwnCluster: () => Promise<boolean>;
+}
+
 export class EmptyView implements vscode.Disposable {
-  readonly #manifests: Manifests;
+  readonly #services: Services;
   readonly #post: (state: EmptyState) => void;
   #hasManifestFiles = false;
+  #isClusterSaved = false;
   /** The number of switches to another cluster that are under way. */
   #switches = 0;
   /** It exists while the view is on screen. */
   #following: vscode.Disposable | undefined;
 
-  constructor(manifests: Manifests, post: (state: EmptyState) => void) {
-    this.#manifests = manifests;
+  constructor(services: Services, post: (state: EmptyState) => void) {
+    this.#services = services;
     this.#post = post;
   }
 
@@ -26,9 +34,11 @@ export class EmptyView implements vscode.Disposable {
     this.#following = vscode.Disposable.from(
       vscode.window.onDidChangeVisibleTextEditors(update),
       vscode.window.onDidChangeActiveTextEditor(update),
-      this.#manifests.onDidRead(update),
+      this.#services.manifests.onDidRead(update),
+      this.#services.lab.onState((state) => state === null && void this.#lookForSavedCluster()),
     );
     update();
+    void this.#lookForSavedCluster();
   }
 
   noteManifestFiles(hasAny: boolean): void {
@@ -43,7 +53,10 @@ export class EmptyView implements vscode.Disposable {
       this.#update();
     };
     count(1);
-    return () => count(-1);
+    return () => {
+      count(-1);
+      void this.#lookForSavedCluster();
+    };
   }
 
   async apply(): Promise<void> {
@@ -59,7 +72,7 @@ export class EmptyView implements vscode.Disposable {
 
   get #document(): vscode.TextDocument | undefined {
     const { activeTextEditor, visibleTextEditors } = vscode.window;
-    const manifests = this.#manifests;
+    const { manifests } = this.#services;
     return [...(activeTextEditor ? [activeTextEditor] : []), ...visibleTextEditors]
       .map(({ document }) => document)
       .find(
@@ -74,8 +87,15 @@ export class EmptyView implements vscode.Disposable {
     return { kind: this.#hasManifestFiles ? 'applyFolder' : 'openSample' };
   }
 
+  async #lookForSavedCluster(): Promise<void> {
+    const { lab, continuesOwnCluster } = this.#services;
+    if (this.#following === undefined || lab.state !== null) return;
+    this.#isClusterSaved = await continuesOwnCluster().catch(() => false);
+    this.#update();
+  }
+
   #update(): void {
     if (this.#following === undefined) return;
-    this.#post({ firstStep: this.#step, isClusterExpected: this.#switches > 0 });
+    this.#post({ firstStep: this.#step, isClusterExpected: this.#switches > 0, isClusterSaved: this.#isClusterSaved });
   }
 }

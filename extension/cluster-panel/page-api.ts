@@ -8,7 +8,7 @@ import { textOf } from '../lab/errors.ts';
 import { showError } from '../notifications.ts';
 import { writeAnalogy } from '../settings.ts';
 import { vscode } from '../vscode.ts';
-import { mayRead, objectCommands } from './page-permissions.ts';
+import { objectCommands } from './page-permissions.ts';
 
 /** Here a command may return a promise, so that its error can be shown. */
 type Commands = { [Name in keyof ExtensionCommands]: (...given: Parameters<ExtensionCommands[Name]>) => unknown };
@@ -24,7 +24,7 @@ function queriesOf(app: App): ExtensionQueries {
   return {
     call: (call) => app.clusterView.relay.call(call),
     readBoxScript: () => host.files.readText(shippedPath(app.extension, 'dist/webview/boxes.js')),
-    readTriedFile: ({ uri }) => readTriedFile(uri),
+    readTriedFile: ({ uri }) => app.clusterView.triedFiles.read(uri),
     findLine: ({ place }) => app.appliedFiles.places.lineOf(place),
     async changeFile({ changes, operation }) {
       try {
@@ -82,13 +82,6 @@ function commandsOf(app: App): Commands {
 
 function run(command: string, ...args: readonly unknown[]): Thenable<unknown> {
   return vscode.commands.executeCommand(`kubelab.${command}`, ...args);
-}
-
-/** The text includes unsaved changes. */
-async function readTriedFile(uri: string): Promise<string> {
-  const file = vscode.Uri.parse(uri);
-  if (!mayRead(file)) throw new Error('This What if has ended with the reload. Run it again from its file.');
-  return (await vscode.workspace.openTextDocument(file)).getText();
 }
 
 async function openYaml({ lab, documents }: App, object: string, timeUs: number | undefined): Promise<void> {

@@ -17,7 +17,9 @@ import styles from './header.css' with { type: 'text' };
 
 export function header(screen: Screen, view: ViewState, conductor: Conductor): TemplateResult {
   const place = screen.trail.length === 0 ? tabs(view, conductor) : trailOf(screen.trail, tabTitles[view.tabs.tab]);
-  return html`<div class="header">${place}${clockChip(screen.clock, view.lab)}${spokenClock(view)}
+  // Without a cluster there is no present to show.
+  const hasClock = screen.clock.kind !== 'now' || view.lab?.phase === 'running';
+  return html`<div class="header">${place}${hasClock ? clockChip(screen.clock, view.lab) : nothing}${spokenClock(view)}
     <kl-more .conductor=${conductor} .view=${view} .screen=${screen}></kl-more></div>`;
 }
 

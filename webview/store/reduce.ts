@@ -30,7 +30,7 @@ import {
   withSubject,
 } from './reduce-subject.ts';
 import { type ScreenMemory, withMemory } from './screen-memory.ts';
-import { mayReplayVisit, needsDiagram, withChosenTab } from './tabs.ts';
+import { mayReplayVisit, needsDiagram, withChosenTab, withLesson } from './tabs.ts';
 import { topicOf } from './topic.ts';
 import { sameCursor, type Scroll, type Switches, type Timeline } from './view-data.ts';
 import { initialState, type ViewState } from './view-state.ts';
@@ -194,7 +194,9 @@ function withNews(
 
 function withLab(state: ViewState, lab: LabState | null): ViewState {
   if (lab === null || lab.phase === 'starting') return withoutCluster(state, lab);
-  return { ...state, lab, problem: lab.phase === 'running' ? state.problem : '' };
+  // A page that was hidden when a lesson ended hears of that only now.
+  const tabs = state.lesson === undefined ? withLesson(state.tabs, undefined) : state.tabs;
+  return { ...state, lab, tabs, problem: lab.phase === 'running' ? state.problem : '' };
 }
 
 /** Without a cluster, only the preferences of the user remain, and what the editor has said. */

@@ -114,7 +114,8 @@ function subjectOf({ selection }: SavedView, scene: Scene | undefined): Subject 
 }
 
 function areTabs(tabs: SavedView['tabs']): tabs is ViewData['tabs'] {
-  return (tabs?.tab === 'application' || tabs?.tab === 'cluster') && typeof tabs.task === 'string';
+  const isTab = (tab: unknown) => tab === 'application' || tab === 'cluster';
+  return isTab(tabs?.tab) && isTab(tabs?.ownTab ?? tabs?.tab) && typeof tabs?.task === 'string';
 }
 
 function isScrolled(place: { readonly key: unknown; readonly top: unknown } | undefined): boolean {

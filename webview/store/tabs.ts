@@ -11,6 +11,8 @@ export interface Tabs {
   readonly isVisiting: boolean;
   /** The task of a lesson that last chose the tab, so that it chooses only once. */
   readonly task: string;
+  /** The tab that the user's own cluster had when a lesson or an exam began. */
+  readonly ownTab?: Tab | undefined;
   /** The task in which the user has left the picture of its file. */
   readonly leftFileIn?: string | undefined;
 }
@@ -53,8 +55,13 @@ export function needsDiagram(view: View): boolean {
   return !isOpen(view, 'preview') && shownTab(view) === 'application';
 }
 
-export function withLesson(tabs: Tabs, strip: LessonStrip | undefined): Tabs {
-  if (strip?.picture === undefined) return tabs.task === '' ? tabs : { ...tabs, task: '' };
+/** When the lesson ends, the tab returns that the user had before it. */
+export function withLesson(before: Tabs, strip: LessonStrip | undefined): Tabs {
+  const { ownTab, ...others } = before;
+  if (strip === undefined)
+    return ownTab === undefined && before.task === '' ? before : { ...others, tab: ownTab ?? before.tab, task: '' };
+  const tabs = ownTab === undefined ? { ...before, ownTab: before.tab } : before;
+  if (strip.picture === undefined) return tabs.task === '' ? tabs : { ...tabs, task: '' };
   const task = `${strip.picture} ${strip.title}`;
   return task === tabs.task ? tabs : { ...tabs, tab: strip.picture, isVisiting: false, task };
 }

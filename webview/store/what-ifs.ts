@@ -127,16 +127,17 @@ export class WhatIfs {
       const whole = await this.#withTexts(question);
       // The worker has room for one run, and that may be a newer one by now.
       if (this.#running !== run) throw new Error('This What if was closed.');
-      return this.#host.call('beginWhatIfEdit', { question: whole });
+      this.#store.dispatch({ do: 'changeLevel', kind: 'trial', part: { question: whole } });
+      return this.#host.call('beginWhatIfEdit', { question: withoutUris(whole) });
     };
     this.#start(run, begin, this.closeEdit);
   }
 
-  async #withTexts(question: TrialQuestion): Promise<EditQuestion> {
+  async #withTexts(question: TrialQuestion): Promise<TrialQuestion> {
     if ('broken' in question) return question;
-    const files = question.files.map(async ({ name, text, uri = '' }) => ({
-      name,
-      text: text ?? (await this.#host.extension.readTriedFile({ uri })),
+    const files = question.files.map(async (file) => ({
+      ...file,
+      text: file.text ?? (await this.#host.extension.readTriedFile({ uri: file.uri ?? '' })),
     }));
     return { files: await Promise.all(files), namespace: question.namespace };
   }
@@ -172,4 +173,9 @@ export class WhatIfs {
     // A cluster that has stopped has no copies left.
     this.#host.call('cancelWhatIf', null).catch(() => undefined);
   }
+}
+
+function withoutUris(question: TrialQuestion): EditQuestion {
+  if ('broken' in question) return question;
+  return { ...question, files: question.files.map(({ name, text = '' }) => ({ name, text })) };
 }

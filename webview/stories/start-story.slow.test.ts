@@ -52,3 +52,13 @@ test('while the editor switches to another cluster, the card says that it is sta
   expect(texts('.card-sentence')).toEqual(['Your cluster is starting.']);
   expect(texts('kl-architecture'), 'the Application picture will follow').toEqual([]);
 });
+
+test('a saved cluster is offered to be continued, and nothing claims to be now', async () => {
+  const view = await openView(empty, { width: 600, height: 600 });
+  await view.editorState({ firstStep: { kind: 'applyFolder' }, isClusterSaved: true });
+  await view.receive({ type: 'state', state: null });
+  expect(texts('.card-sentence')).toEqual(['Your cluster is saved. Continue where you left off.']);
+  expect(texts('.clock-chip')).toEqual([]);
+  await click(button('Continue my cluster'));
+  expect(view.sent()).toEqual([{ type: 'startCluster' }]);
+});

@@ -7,12 +7,19 @@ import type { ViewData } from '../store/view-data.ts';
 
 const STARTING = '**Your cluster is starting.**';
 const busy = { tone: 'plain', sign: { icon: 'clock' }, offers: [] } as const;
+const SAVED: Story = {
+  tone: 'plain',
+  sign: { icon: 'power' },
+  sentence: '**Your cluster is saved.** Continue where you left off.',
+  offers: [{ label: 'Continue my cluster', icon: 'play', do: 'startCluster' }],
+};
 
-export function startStory({ lab, firstStep, isClusterExpected }: ViewData): Story {
+export function startStory({ lab, firstStep, isClusterExpected, isClusterSaved }: ViewData): Story {
   const start = { label: 'Start a 3-node cluster', do: 'startCluster' } as const;
   const hasFiles = firstStep.kind !== 'openSample';
   if (lab === undefined || lab?.phase === 'running') return { ...busy, sentence: 'Connecting to the cluster…' };
   if (lab === null && isClusterExpected) return { ...busy, sentence: STARTING };
+  if (lab === null && isClusterSaved) return SAVED;
   if (lab === null)
     return {
       tone: 'plain',

@@ -22,6 +22,7 @@ export const whatIf = defineCommand({
     if (file === undefined)
       return void showInformation('Open the manifest that you have edited. What if cannot try a chart or an overlay.');
     if (!(await app.ensureCluster())) return;
+    if (file.document !== undefined) app.clusterView.triedFiles.follow(file.document);
     app.clusterView.tryEdit({
       files: [{ name: file.source, text: file.text, uri: file.document?.uri.toString() }],
       namespace: app.namespaces.of(file.document?.uri),

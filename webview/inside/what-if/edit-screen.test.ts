@@ -1,10 +1,15 @@
-// Tests what the card of a trial says when the user opens it again.
+// Tests what the card of a trial says once the cluster or its file has changed.
 import { expect, test } from 'vitest';
+import { hashText } from '../../../lab-cluster/base/text/hash-text.ts';
 import type { Screen } from '../../frame/screen.ts';
 import type { ScreenContext } from '../../screens/screen-parts.ts';
 import { basisOf } from '../../store/basis.ts';
-import type { LevelOf } from '../../store/levels.ts';
+import type { Offer } from '../../store/caption.ts';
+import { type LevelOf, levelOf } from '../../store/levels.ts';
+import type { Trial } from '../../store/opened-box.ts';
 import { initialState } from '../../store/view-state.ts';
+import { pass } from '../../testing/browser.ts';
+import { connect } from '../../testing/open-view.ts';
 import { smallScene, WEB } from '../../testing/pictures.ts';
 import { editScreen } from './edit-screen.ts';
 import type { ResultScreens } from './result-screen.ts';
@@ -20,4 +25,31 @@ test.each([
   const context = { view, conductor: { boxes: { whatIfs: {} } } } as unknown as ScreenContext;
   const results = { screenOf: () => ({ story: { sentence: 'Better' } }) as Screen } as unknown as ResultScreens;
   expect(editScreen(context, trial, results).story.sentence).toContain(sentence);
+});
+
+test('a trial hides its result once its file has changed, and runs again with the new text', async () => {
+  const uri = 'file:///web.yaml';
+  const answers = { beginWhatIfEdit: () => ({ stage: 'done', comparison: { changes: [] } }) };
+  const api = { readTriedFile: () => Promise.resolve('replicas: 1') };
+  const view = await connect(smallScene, { answers, api });
+  const results = { screenOf: () => ({ story: { sentence: 'Healthy' } }) as Screen } as unknown as ResultScreens;
+  const story = () => {
+    const context = { view: view.state, conductor: view.conductor } as ScreenContext;
+    return editScreen(context, levelOf(view.state, 'trial') as Trial, results).story;
+  };
+  const type = (text: string) => view.editorState({ triedFiles: { [uri]: hashText(text) } });
+  await type('replicas: 4');
+  const files = [{ name: 'web.yaml', text: 'replicas: 4', uri }];
+  await view.receive({ type: 'tryEdit', question: { files, namespace: 'default' } });
+  expect(story().sentence).toBe('Healthy');
+
+  await type('replicas: 1');
+  expect(story().sentence).toBe('This What if is **out of date**. **web.yaml** has changed since it ran.');
+  view.conductor.accept(story().offers[0] as Offer);
+  await pass();
+  expect(view.asked('beginWhatIfEdit').at(-1)).toContain('replicas: 1');
+  expect(story().sentence).toBe('Healthy');
+
+  await type('replicas: 2');
+  expect(story().sentence).toContain('out of date');
 });

@@ -9,7 +9,7 @@ import { markedText } from '../../store/steps.ts';
 import type { ScreenContext } from '../../screens/screen-parts.ts';
 import { boxTrail } from '../box-trail.ts';
 import type { ResultScreens } from './result-screen.ts';
-import { isOutdated } from '../../store/basis.ts';
+import { editedFile, isOutdated, withPresentTexts } from '../../store/basis.ts';
 import type { Offer } from '../../store/caption.ts';
 import { levelOf, shownComparison } from '../../store/levels.ts';
 
@@ -22,15 +22,21 @@ export function editScreen(context: ScreenContext, whatIf: Trial, results: Resul
   const own = { label: isRepairInBox ? 'Repair' : `What if: ${titleOf(whatIf.question)}`, leave: closeEdit };
   const trail = [...(box === undefined ? [] : boxTrail(context, box)), own];
   const comparison = shownComparison(view);
-  if (comparison !== undefined) {
+  // The picture has verdicts too, and they must not stand beside a text that wasn't tried.
+  const edited = editedFile(whatIf.question, view.triedFiles);
+  if (comparison !== undefined && edited === undefined) {
     const screen = results.screenOf(context, { trail, whatIf, comparison });
-    return isOutdated(whatIf.basis, view.lab) ? { ...screen, story: outdatedStory(whatIf) } : screen;
+    const reason = 'It ran on a copy of your cluster from before your last action.';
+    return isOutdated(whatIf.basis, view.lab) ? { ...screen, story: outdatedStory(whatIf, reason) } : screen;
   }
   return {
     trail,
     clock: { kind: 'copy' },
     picture: html`<div class="box-paper what-if-paper what-if-waiting"></div>`,
-    story: waitingStory(whatIf),
+    story:
+      edited === undefined
+        ? waitingStory(whatIf)
+        : outdatedStory(whatIf, markedText([{ strong: edited.name }, ' has changed since it ran.'])),
     explanation: undefined,
     track: { kind: 'empty' },
     transport: undefined,
@@ -43,14 +49,14 @@ function titleOf(question: TrialQuestion): string {
 }
 
 /** The verdict may no longer be true, so the card neither repeats it nor offers to keep the change. */
-function outdatedStory({ question }: Trial): Story {
+function outdatedStory({ question }: Trial, reason: string): Story {
   const back: Offer = { label: 'Back to your cluster', icon: 'close', do: 'whatIf', action: 'closeEdit' };
-  const again: Offer = { label: 'Try it again', do: 'tryEdit', question };
+  const again: Offer = { label: 'Try it again', do: 'tryEdit', question: withPresentTexts(question) };
   return {
     tone: 'plain',
     sign: { icon: 'clock' },
-    sentence: 'This What if is **out of date**. It ran on a copy of your cluster from before your last action.',
-    offers: [back, again],
+    sentence: `This What if is **out of date**. ${reason}`,
+    offers: [again, back],
   };
 }
 
