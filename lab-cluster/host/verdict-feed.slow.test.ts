@@ -89,3 +89,17 @@ test('a slow computation is repeated only after a long pause, and then without a
   await lab.platform.advance(1000);
   expect(history(lab)).toEqual(['', 'Service web']);
 });
+
+test('a paused cluster gets its problems at once, also after a slow computation', async () => {
+  const lab = await started();
+  const { at } = ApplicationObserver.prototype;
+  vi.spyOn(ApplicationObserver.prototype, 'at').mockImplementationOnce(function (this: ApplicationObserver) {
+    lab.platform.ms += 200;
+    return at.call(this);
+  });
+  await lab.ask('followVerdicts', { on: true });
+  await lab.ask('api', { method: 'POST', path: services, body: serviceManifest('web') });
+  await lab.platform.advance(3000);
+  await lab.ask('pause', null);
+  expect(history(lab)).toEqual(['', 'Service web']);
+});
