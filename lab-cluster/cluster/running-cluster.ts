@@ -32,7 +32,6 @@ import { EtcdCalls } from './inputs/etcd-calls.ts';
 import { FaultBoard } from './faults/board.ts';
 import { dueRows } from './faults/forecast/due.ts';
 import { heartbeatsOf, machineRows } from './observe/machine-rows.ts';
-import { constructionOf } from './observe/observe-construction.ts';
 import { Switches } from './faults/switches.ts';
 import { InputLog } from './inputs/input-log.ts';
 import { endExcusesAt } from './inputs/reload-excuses.ts';
@@ -44,8 +43,8 @@ import { answerRead, frozenRead, isReadOfTheStore } from './observe/observe-read
 import { storyOf } from './observe/observe-story.ts';
 import { OwnWork } from './observe/own-work.ts';
 import { withRefusals } from './observe/refusals.ts';
-import { verdictsAt } from './observe/observe-verdicts.ts';
-import { type ProblemReport, problemReport } from './observe/problem-report.ts';
+import { disclosureOf } from './observe/secrecy.ts';
+import type { ProblemReport } from './observe/problem-report.ts';
 import { explain } from './observe/observe-why.ts';
 import { ADMIN, type KubectlProcess, actionOf, describeRequest, objectOf } from './inputs/kubectl-process.ts';
 import { PictureMaker, type WatchedControllers } from './observe/collect-picture.ts';
@@ -199,11 +198,11 @@ export class RunningCluster implements Cluster {
       machines,
       observer: this.#store,
       controllers,
-      hidesCauses: () => this.faults.hidesCauses,
+      troubleText: (trouble) => disclosureOf(this).trouble(trouble),
     });
     const world = { ...this.parts, switches: new Switches(kernel, this.#pictures) };
     this.faults = new FaultBoard(world, (span) => this.#roots.pushPart(span, this.nowUs));
-    this.diagrams = new DiagramObserver(this.#whyParts, this.#pictures);
+    this.diagrams = new DiagramObserver(this.#whyParts, this.#pictures, () => disclosureOf(this));
   }
 
   get nowUs(): Micros {
@@ -406,9 +405,7 @@ export class RunningCluster implements Cluster {
     if (timeUs !== undefined) return picture;
     const trafficTo = runningTraffic(this.parts).map(({ target }) => target);
     const due = dueRows(this.faults.world, this.faults.active);
-    const construction = this.faults.hidesCauses
-      ? undefined
-      : constructionOf(this.#kernel, this.#machines, this.#store, picture);
+    const construction = disclosureOf(this).construction(this.#kernel, this.#machines, this.#store, picture);
     const live = { due, heartbeats: heartbeatsOf(this.#store), ...(construction && { construction }) };
     return { ...picture, ...live, ...(trafficTo.length > 0 && { trafficTo }) };
   }
@@ -435,11 +432,11 @@ export class RunningCluster implements Cluster {
   }
 
   verdicts(timeUs?: Micros, settled?: ReadonlySet<string>): Verdicts {
-    return verdictsAt(this.#whyParts, timeUs, settled);
+    return disclosureOf(this).verdicts(this.#whyParts, timeUs, settled);
   }
 
   problemReport(namespace?: string): ProblemReport | undefined {
-    const report = problemReport(this.#whyParts, namespace);
+    const report = disclosureOf(this).problemReport(this.#whyParts, namespace);
     return report && this.#machines.isBare ? { ...report, construction: this.picture().construction } : report;
   }
 

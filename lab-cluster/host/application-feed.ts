@@ -4,6 +4,7 @@ import { deepEqual } from '../api/shared/object/equal-and-clone.ts';
 import type { Diagram, Traffic } from '../pictures/diagram-types.ts';
 import { deltaOf } from '../pictures/diagram-delta.ts';
 import type { Looks } from '../pictures/legend/looks.ts';
+import { disclosureOf } from '../cluster/observe/secrecy.ts';
 import type { DiagramBasis } from '../cluster/observe/observe-diagram.ts';
 import { hasFailedRequests, trafficAt } from '../cluster/observe/observe-traffic.ts';
 import type { Cluster, Verdicts } from '../index.ts';
@@ -95,8 +96,7 @@ export class ApplicationFeed implements LabFeature {
     const stored = isLive ? `${cluster.revision} ${cluster.lifeCount}` : timeUs;
     const verdicts = this.#lab.feature(VerdictFeed).at(cluster, timeUs);
     // The verdicts have just built the model, so a basis costs little now. It must not be older than they are.
-    if (verdicts !== this.#verdicts || cluster.faults.hidesCauses !== stages.basis.value?.hidesCauses)
-      stages.basis.expire();
+    if (verdicts !== this.#verdicts || disclosureOf(cluster) !== stages.basis.value?.disclosure) stages.basis.expire();
     this.#verdicts = verdicts;
     const calls = isLive ? cluster.parts.application.callsVersion : 0;
     const basis = stages.basis.get(

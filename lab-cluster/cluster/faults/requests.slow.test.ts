@@ -7,7 +7,7 @@ import { FaultLab } from '../../testing/fixtures/fault-lab.ts';
 import { fromYaml } from '../../testing/fixtures/from-yaml.ts';
 import type { ClusterOptions, Input } from '../cluster-types.ts';
 import { failureLines } from '../observe/observe-failure.ts';
-import { whyAnything } from '../observe/why-anything.ts';
+import { disclosureOf } from '../observe/secrecy.ts';
 import { checkMachineName, setComponent } from './components.ts';
 import { lastingFaults } from './lasting-faults.ts';
 import { answerFaults, type FaultRequest } from './requests.ts';
@@ -69,7 +69,7 @@ function answer(lab: FaultLab, line: string): readonly string[] {
       checkMachineName(cluster.parts, first);
       return ['exists'];
     case 'why': {
-      const why = whyAnything(cluster, first);
+      const why = disclosureOf(cluster).why(cluster, first);
       const steps = (why?.steps ?? [])
         .filter((step) => !step.startsWith('{'))
         .map((step) => `- ${step.replace(/entry \d+/, 'entry N')}`);

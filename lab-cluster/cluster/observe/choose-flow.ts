@@ -33,8 +33,6 @@ export interface ChosenFlow {
 }
 
 export function chosenFlow(cluster: Cluster, { root, isList, stillOf }: FlowChoice): ChosenFlow {
-  if (cluster.faults.hidesCauses)
-    throw new Error('drills and mock exams have no "kubelab flow", because it would show the causes');
   const actions = cluster.actions(MAX_LISTED);
   const answer = {
     actions,

@@ -20,6 +20,7 @@ import type { Micros } from '../../base/sim/sim.ts';
 import type { Workload } from '../../explain/view-model/loop-row.ts';
 import { buildPicture } from '../../explain/view-model/picture.ts';
 import type { ClusterPicture, ComponentRow } from '../../explain/view-model/picture-types.ts';
+import type { ComponentTrouble } from '../../explain/judge/question.ts';
 import { componentTroubles } from './component-troubles.ts';
 import { processVersion } from './versions.ts';
 import { shownPod } from './shown-rows.ts';
@@ -35,8 +36,8 @@ export interface PictureSources {
   readonly machines: Machines;
   readonly observer: StoreObserver;
   readonly controllers: WatchedControllers;
-  /** True during a drill or an exam. */
-  readonly hidesCauses: () => boolean;
+  /** The words for a trouble. Without them, the picture leaves it out. */
+  readonly troubleText: (trouble: ComponentTrouble) => string | undefined;
 }
 
 interface PictureOfPods {
@@ -157,22 +158,20 @@ export class PictureMaker {
 
   /** A static pod cannot show its own problem while the API server is down. */
   #withTroubles(rows: readonly ComponentRow[], pods: readonly Pod[]): readonly ComponentRow[] {
-    const { kernel, machines, hidesCauses } = this.#sources;
+    const { kernel, machines, troubleText } = this.#sources;
     const all = [...rows];
-    for (const { component, node, state, problem } of componentTroubles(
+    for (const trouble of componentTroubles(
       kernel,
       pods.filter(({ metadata }) => metadata.namespace === 'kube-system'),
     )) {
+      const { component, node, state } = trouble;
+      const problem = troubleText(trouble);
+      if (problem === undefined) continue;
       const machine = kernel.machines.find(({ name }) => name === node) as Machine;
-      if (hidesCauses() && state !== 'does not start' && state !== 'has no container') continue;
       const name = component === 'etcd' ? memberName(machine) : instanceName(machines, component, machine);
       const at = all.findIndex((row) => row.name === name);
       const row = all[at] ?? { name, host: node, up: false, restarts: 0, watches: [], controllers: [] };
-      all[at < 0 ? all.length : at] = {
-        ...row,
-        up: row.up && state !== 'does not start',
-        problem: hidesCauses() ? 'is down' : `${state}: ${problem}`,
-      };
+      all[at < 0 ? all.length : at] = { ...row, up: row.up && state !== 'does not start', problem };
     }
     return all;
   }

@@ -5,16 +5,17 @@ import { nodeLoads } from '../../components/scheduler/node-loads.ts';
 import { explainDecision } from '../../components/scheduler/explain.ts';
 import type { Cluster } from '../cluster-types.ts';
 import type { FlowSource } from '../../explain/request-flow/flow-source.ts';
+import { deniedAccess } from '../../explain/request-flow/subjects/denied-access.ts';
 import { LazyRow } from '../../explain/view-model/span-row.ts';
 import { objectOfKey } from './observe-store.ts';
+import { disclosureOf } from './secrecy.ts';
 
 export function flowSource(cluster: Cluster): FlowSource {
   const { store, kernel, application } = cluster.parts;
   const objects = new Map<string, string | undefined>();
-  return {
+  return disclosureOf(cluster).flowSource({
     catalog: store.catalog,
     nowUs: cluster.nowUs,
-    hidesCauses: cluster.faults.hidesCauses,
     span(id) {
       const record = kernel.trace.get(id);
       return record && new LazyRow(record, record.end);
@@ -35,12 +36,12 @@ export function flowSource(cluster: Cluster): FlowSource {
     listAt: (plural, timeUs) => store.listAt(plural, timeUs),
     schedulerTable: explainDecision,
     nodeLoads,
-    why: (object, timeUs) =>
-      cluster.faults.hidesCauses ? undefined : cluster.why(object, timeUs < cluster.nowUs ? timeUs : undefined),
+    why: (object, timeUs) => cluster.why(object, timeUs < cluster.nowUs ? timeUs : undefined),
+    deniedAccess: (access, timeUs, asked) => deniedAccess((plural) => store.listAt(plural, timeUs), access, asked),
     isAssumed: (pod) =>
       application
         .at()
         .assumptionsOf(pod)
         .some(({ about }) => about === 'image'),
-  };
+  });
 }

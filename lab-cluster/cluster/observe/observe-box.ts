@@ -19,8 +19,6 @@ const readers: Partial<Record<BoxAddress['kind'], BoxReader>> = {
 };
 
 export const boxOf: BoxReader = (cluster, address, timeUs) => {
-  if (cluster.faults.hidesCauses)
-    throw new Error('drills and mock exams do not show the inside, because it would show the causes');
   const named = namedBox(cluster, address, timeUs);
   return named && readers[named.kind]?.(cluster, named, timeUs);
 };

@@ -7,8 +7,6 @@ import { diagramOf, type Observed } from '../../manifests/application/diagram/di
 import { wiringOf } from '../../manifests/application/diagram/wiring.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import type { Diagram } from '../../pictures/diagram-types.ts';
-import { diagramWithoutCauses } from '../../explain/symptoms/diagram.ts';
-import { loopSymptoms } from '../../explain/symptoms/picture.ts';
 import type { Verdicts } from '../../explain/view-model/picture-types.ts';
 import {
   podKey,
@@ -24,13 +22,19 @@ import {
   type BrokenStates,
   blockedCallers,
   brokenStates,
-  judgedWorkloads,
+  type judgedWorkloads,
 } from '../../explain/view-model/judged-picture.ts';
+
+/** What a drill changes in a diagram. */
+interface DiagramDisclosure {
+  readonly workloads: typeof judgedWorkloads;
+  readonly diagram: (diagram: Diagram) => Diagram;
+}
 
 /** The costly part of a diagram. */
 export interface DiagramBasis extends FoundProblems, Pick<Observed, 'assumed'> {
   readonly application: Application;
-  readonly hidesCauses: boolean;
+  readonly disclosure: DiagramDisclosure;
   readonly broken: BrokenStates;
   readonly callers: ReadonlySet<string>;
 }
@@ -38,10 +42,12 @@ export interface DiagramBasis extends FoundProblems, Pick<Observed, 'assumed'> {
 export class DiagramObserver {
   readonly #parts: WhyParts;
   readonly #pictures: PictureMaker;
+  readonly #disclosure: () => DiagramDisclosure;
 
-  constructor(parts: WhyParts, pictures: PictureMaker) {
+  constructor(parts: WhyParts, pictures: PictureMaker, disclosure: () => DiagramDisclosure) {
     this.#parts = parts;
     this.#pictures = pictures;
+    this.#disclosure = disclosure;
   }
 
   get looks(): LookBook {
@@ -53,24 +59,21 @@ export class DiagramObserver {
     const parts = this.#parts;
     const application = parts.application.at(timeUs);
     const sketch = wiringOf(application, 'default');
-    const { hidesCauses } = parts.faults;
-    const found = hidesCauses
-      ? { problems: [], dependsOnTime: false }
-      : diagramProblems({ parts, sketch, verdicts, earlier: earlier?.problems ?? [] }, timeUs);
+    const found = diagramProblems({ parts, sketch, verdicts, earlier: earlier?.problems ?? [] }, timeUs);
     const broken = brokenStates(verdicts);
     return {
       ...found,
       application,
       broken,
       callers: blockedCallers(verdicts),
-      hidesCauses,
+      disclosure: this.#disclosure(),
       assumed: new Map(verdicts.assumptions.map(({ object, texts }) => [object, texts])),
     };
   }
 
   /** The basis may be a little older than the instant. */
   at(timeUs: Micros | undefined, basis: DiagramBasis): Diagram {
-    const { application, problems, uncounted, assumed, hidesCauses } = basis;
+    const { application, problems, uncounted, assumed, disclosure } = basis;
     const { store } = this.#parts;
     const running = this.#running(timeUs, basis);
     const slices = grouped(store.listAt<EndpointSlice>('endpointslices', timeUs), ({ metadata }) => [
@@ -88,17 +91,16 @@ export class DiagramObserver {
         return running(workload).pods.flatMap(({ row }) => (ready.has(row.uid) ? [podKey(row)] : []));
       },
     };
-    const diagram = diagramOf(application, { observed, looks: this.looks.all });
-    return hidesCauses ? diagramWithoutCauses(diagram) : diagram;
+    return disclosure.diagram(diagramOf(application, { observed, looks: this.looks.all }));
   }
 
   #running(
     timeUs: Micros | undefined,
-    { application, broken, callers, hidesCauses }: DiagramBasis,
+    { application, broken, callers, disclosure }: DiagramBasis,
   ): (key: string) => RunningWorkload {
     const { picture, pods } = this.#pictures.workloadsAt(timeUs);
     return runningWorkloads(
-      hidesCauses ? { ...picture, loops: picture.loops.map(loopSymptoms) } : judgedWorkloads(picture, broken, callers),
+      disclosure.workloads(picture, broken, callers),
       pods,
       wiringOf(application, 'default').hosts,
     );

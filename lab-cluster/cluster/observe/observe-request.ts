@@ -1,17 +1,10 @@
 // Turns the record of a request into what screens and commands display: its path through every tier, and its steps.
 import { findKind } from '../../api/registry.ts';
-import { type KubeObject, keyOf } from '../../api/shared/object/object.ts';
-import { senderOf } from '../../components/network/current-failures.ts';
+import { keyOf } from '../../api/shared/object/object.ts';
 import type { PacketOrder, PacketWalk } from '../../components/network/packet-walk-types.ts';
 import type { RequestRecord } from '../../components/network/record/record-types.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
-import { isBelow } from '../../api/shared/schema/field-path.ts';
-import { safe } from '../../base/text/repair-harm.ts';
-import { chainOf, type CheckedField } from '../../explain/judge/cause.ts';
-import type { WhySource } from '../../explain/judge/question.ts';
-import { judgeEntrance } from '../../explain/judge/request/judge-entrance.ts';
-import { judgeRequest, type RequestFailure, withBreakingEdit } from '../../explain/judge/request/judge-request.ts';
-import { whyOf } from '../../explain/judge/why.ts';
+import type { RequestFailure } from '../../explain/judge/request/judge-request.ts';
 import { packetFlow } from '../../explain/request-flow/packet/packet-flow.ts';
 import { imageWithAssumedPage } from '../../explain/request-flow/path/assumed-page.ts';
 import { type CallFacts, callFacts } from '../../explain/request-flow/path/call-facts.ts';
@@ -20,10 +13,12 @@ import { repeatsOf } from '../../explain/request-flow/path/tallies.ts';
 import { assumedTexts } from '../../explain/view-model/verdict-rows.ts';
 import type { Flow } from '../../pictures/flow-types.ts';
 import type { Cluster } from '../cluster-types.ts';
+import { flowSource } from './flow-source.ts';
 import { shownTitle, withHiddenNames } from './requests/hidden-names.ts';
 import { pathSource } from './requests/path-source.ts';
 import { inputOfRecord, rootOfRecord } from './requests/record-root.ts';
 import { RequestEnds, ROUTE_PLURALS } from './requests/request-ends.ts';
+import { disclosureOf } from './secrecy.ts';
 
 const MAX_PODS = 10;
 const MAX_ACTIONS = 400;
@@ -88,11 +83,12 @@ export function shownRecord(cluster: Cluster, record: RequestRecord): CompleteWa
   const isUnchanged = parts.store.revisionAt(request.startUs) === parts.store.revision;
   const source = cluster.whySource(isUnchanged ? undefined : request.startUs);
   const calls = callFacts(pathSource(cluster, request.startUs), withHiddenNames(source, record.first));
-  const failure = faults.hidesCauses ? undefined : failureWithEdit(cluster, request, source);
+  const disclosure = disclosureOf(cluster);
+  const failure = disclosure.requestFailure(cluster, request, source);
   const assumed = assumptionsOf(cluster, calls);
   const repeats = repeatsSinceChange(cluster, record);
   const flow = packetFlow(
-    { record, calls: withOneRound(calls, failure), repeats, failure },
+    { record, calls: withOneRound(calls, failure), repeats, failure, shownCall: disclosure.call },
     rootOfRecord(parts, record),
     assumed?.texts[0],
   );
@@ -102,7 +98,7 @@ export function shownRecord(cluster: Cluster, record: RequestRecord): CompleteWa
     title: shownTitle(parts.store, record.first) || (flow.path?.title ?? ''),
     ...(sent && { sent }),
     ...(assumed && { assumed }),
-    flow,
+    flow: disclosure.requestFlow(flow),
     hidesCauses: faults.hidesCauses,
   };
 }
@@ -125,50 +121,10 @@ function withOneRound(calls: RequestFacts['calls'], failure: RequestFailure | un
   return closing < 0 ? calls : [calls[0], ...calls.slice(1, closing + 1)];
 }
 
-export function failureOf(cluster: Cluster, request: LoggedRequest, source: WhySource): RequestFailure | undefined {
-  const { loss, startUs } = request;
-  const unserved = loss?.type === 'noController' ? cluster.objectAt(loss.route, startUs) : undefined;
-  return unserved
-    ? { call: request, station: 'route', cause: judgeEntrance(unserved, source) }
-    : judgeRequest(request, source);
-}
-
-/**
- * `why` may know the edit at either end of the call. It counts if the answer rests on the same objects as the cause of
- * the request.
- */
-function failureWithEdit(cluster: Cluster, request: LoggedRequest, source: WhySource): RequestFailure | undefined {
-  const failure = failureOf(cluster, request, source);
-  if (failure === undefined || failure.cause.blames === 'request') return failure;
-  const { cause, call } = failure;
-  const stored = (key = ''): readonly KubeObject[] => [cluster.objectAt(key, request.startUs) ?? []].flat();
-  const own = cause.blames === 'application' ? stored(cause.object) : [];
-  const cited = new Set(
-    (cause.fields ?? []).flatMap(({ place }) => stored(place?.object)).map(({ metadata }) => metadata.uid),
-  );
-  for (const object of [...own, ...stored(`pods/${senderOf(call)}`)]) {
-    const why = whyOf(source, object);
-    const isSameCause =
-      own.includes(object) ||
-      chainOf(why.cause).some(({ checked }) => checked.some((each) => cited.has(each.object.uid)));
-    if (why.since !== undefined && isSameCause) return withBreakingEdit(failure, why);
-  }
-  // If an end has a second fault, its answer is about that one. The list of problems has both.
-  const places = (cause.fields ?? []).flatMap(({ place }) => place ?? []);
-  const isCited = ({ object, path }: CheckedField): boolean =>
-    path.length > 0 &&
-    places.some((place) => stored(place.object)[0]?.metadata.uid === object.uid && isBelow(place.path, path));
-  const rows = places.length === 0 ? [] : cluster.verdicts().problems;
-  const row = rows.find(
-    (each) => each.since !== undefined && chainOf(each.cause).some(({ checked }) => checked.some(isCited)),
-  );
-  return row === undefined ? failure : withBreakingEdit(failure, { ...row, repair: safe(row.repair) });
-}
-
 function assumptionsOf(cluster: Cluster, calls: readonly CallFacts[]): PacketWalk['assumed'] {
   const served = calls.filter(({ request }) => request.outcome === 'answered' && request.protocol !== 'icmp');
   const ofPods = [...new Set(served.flatMap(({ receiver }) => receiver ?? []))].slice(0, MAX_PODS).map((pod) => {
-    const why = cluster.faults.hidesCauses ? undefined : cluster.why(`pods/${keyOf(pod)}`);
+    const why = flowSource(cluster).why(`pods/${keyOf(pod)}`, cluster.nowUs);
     return assumedTexts(cluster.parts.application.at().assumptionsOf(pod), why);
   });
   const images = served.flatMap((call) => imageWithAssumedPage(call) ?? []);

@@ -26,9 +26,6 @@ const rowsOfModel = new WeakMap<
 
 export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled?: ReadonlySet<string>): Verdicts {
   const model = parts.application.at(timeUs);
-  // An assumption of "why?" may name a mistake, too.
-  if (parts.faults.hidesCauses)
-    return { problems: [], assumptions: verdictRows(model, parts.store.catalogAt(timeUs)).assumptions };
   const [kept, atUs] = [rowsOfModel.get(model), timeUs ?? parts.kernel.nowUs];
   // A process or a machine can fail without a change of any object.
   const outages = String([

@@ -57,12 +57,8 @@ export interface RootProblem extends Pick<ProblemRow, 'since' | 'remedy'>, Pick<
   readonly affected: readonly ObjectIdentity[];
 }
 
-/**
- * With a namespace, it also has the causes outside it that break one of its objects. Undefined while a drill hides the
- * causes.
- */
-export function problemReport(parts: WhyParts, namespace?: string): ProblemReport | undefined {
-  if (parts.faults.hidesCauses) return undefined;
+/** With a namespace, it also has the causes outside it that break one of its objects. */
+export function problemReport(parts: WhyParts, namespace?: string): ProblemReport {
   const model = parts.application.at();
   const source = createWhySource(parts);
   const identityOf = (key: string): ObjectIdentity => objectIdentityOf(storedAt(key, parts));

@@ -10,28 +10,15 @@ import { whyRejected } from './why-rejected.ts';
 import { componentTroubles } from './component-troubles.ts';
 import { whyDeleted } from './why-deleted.ts';
 
-/** The same for every object. The answers about etcd stay, because they replace the logs of its members. */
-const HIDDEN: Why = {
-  verdict: 'assumed',
-  assumed: [],
-  isProblem: false,
-  text: 'A drill hides the causes until it ends.',
-  because: '',
-  steps: [],
-  next: 'Look at the state, the events and the logs of the object',
-};
-
 /**
  * `subject`: `plural/namespace/name` or `plural/name`; also `etcd`, and `etcd/` with the name of a member. With
  * `rejected:` before an object, the answer is about the user's last write to it. With `deleted:`, it is about its end.
  * With `itself:`, the answer about a namespace leaves out the problems of its objects.
  */
 export function whyAnything(cluster: Cluster, subject: string): Why | undefined {
-  if (/^etcd(?:\/|$)/.test(subject) && cluster.faults.hidesCauses && hasRefusedMember(cluster)) return HIDDEN;
   if (subject === 'etcd') return whyEtcd(cluster.parts);
   if (subject.startsWith('etcd/')) return whyMember(cluster.parts, subject.slice('etcd/'.length));
   if (subject.startsWith('rejected:')) {
-    if (cluster.faults.hidesCauses) return undefined;
     const object = subject.slice('rejected:'.length);
     return whyRejected(
       cluster.parts.kernel,
@@ -39,10 +26,8 @@ export function whyAnything(cluster: Cluster, subject: string): Why | undefined 
       cluster.parts.store.objectAt(object, undefined) === undefined ? 'absent' : 'stored',
     );
   }
-  if (subject.startsWith('deleted:'))
-    return cluster.faults.hidesCauses ? undefined : whyDeleted(cluster.parts.kernel, subject.slice('deleted:'.length));
+  if (subject.startsWith('deleted:')) return whyDeleted(cluster.parts.kernel, subject.slice('deleted:'.length));
   const answer = cluster.why(subject.replace(/^itself:/, ''));
-  if (answer !== undefined && cluster.faults.hidesCauses) return HIDDEN;
   if (answer === undefined) return undefined;
   const [plural, name = ''] = subject.split('/');
   const own = plural === 'namespaces' ? withProblemsInside(answer, name, cluster) : answer;
@@ -56,11 +41,6 @@ function withProblemsInside(why: Why, namespace: string, cluster: Cluster): Why 
   const names = new Set(inside.map(({ object }) => `${object.kind} ${object.name}`));
   const problemsInside = `kubelab found ${counted(inside.length, 'problem')} affecting it, at ${listed([...names])}.`;
   return { ...why, steps: [problemsInside, ...why.steps] };
-}
-
-/** Such a member has the reason in the log of its container. */
-function hasRefusedMember({ parts: { kernel } }: Cluster): boolean {
-  return componentTroubles(kernel, []).some(({ component }) => component === 'etcd');
 }
 
 /** While the only API server or its etcd is down, the stored state of every object is stale. */

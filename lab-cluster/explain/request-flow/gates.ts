@@ -13,7 +13,7 @@ import { plainMessage } from '../../components/apiserver/status-messages.ts';
 import { isImmutable, recreationAdvice } from '../../base/text/immutable-field.ts';
 import { refusalFact } from '../../components/apiserver/refusal-words.ts';
 import { adviceSentence } from '../../base/text/repair-harm.ts';
-import { type DeniedAccess, deniedAccess } from './subjects/denied-access.ts';
+import type { DeniedAccess } from './subjects/denied-access.ts';
 
 const STATUS: Readonly<Record<number, string>> = {
   400: 'Bad Request',
@@ -69,7 +69,7 @@ export function refusalOf(
 /** Undefined unless the gate Authorize has refused the request with 403. */
 export function denialOf(tree: SpanTree, serve: SpanRow): DeniedAccess | undefined {
   const { denied } = detailOf(tree, serve);
-  return denied && serve.code === 403 ? deniedAccess(tree.source, denied, serve.startUs, 'request') : undefined;
+  return denied && serve.code === 403 ? tree.source.deniedAccess(denied, serve.startUs, 'request') : undefined;
 }
 
 /** What the gates decided about a request that passed, as clauses. Empty if they only did the usual. */

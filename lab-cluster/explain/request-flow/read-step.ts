@@ -22,7 +22,6 @@ import { messageOf } from './messages.ts';
 import { isRead, type SpanTree } from './span-tree.ts';
 import { brief, cell, say, titleOf } from './wording.ts';
 import { accessCells, denialClause } from './subjects/access-words.ts';
-import { deniedAccess } from './subjects/denied-access.ts';
 
 interface Answer {
   readonly did: string;
@@ -93,7 +92,7 @@ function aboutUser(tree: SpanTree, serve: SpanRow): Answer | undefined {
   if (question) {
     const { access, permission } = question;
     const note = 'RBAC only grants permissions. Whatever no bound role allows is forbidden.';
-    const denial = permission ? undefined : deniedAccess(tree.source, access, serve.startUs, 'question');
+    const denial = permission ? undefined : tree.source.deniedAccess(access, serve.startUs, 'question');
     if (denial)
       return {
         did: `answered no, because ${denialClause(denial)}`,

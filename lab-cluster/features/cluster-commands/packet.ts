@@ -16,6 +16,7 @@ export function* packet(args: PacketArguments, namespace: string, columns: numbe
   const order: PacketOrder = { ...(to ? receiver(to) : { url: object }), ...(from && sender(from)), ...asked };
   for (const target of [to, from]) if (target !== undefined) yield* mustExist(target);
   const walk = yield* call('packet', order);
+  // The installed command gets here without passing the terminal's table.
   if (walk.hidesCauses && picture !== undefined)
     throw new Error('drills and mock exams have no --picture, because it would show the causes');
   const steps = walk.flow === undefined || walk.hidesCauses ? [] : ['', ...stepLines(walk.flow, columns)];

@@ -46,8 +46,8 @@ test('prints the latest action, lists and chooses earlier ones, and writes JSON 
     'error: "app.yaml" cannot be written: it exists and is not an SVG image. Write the output to another place',
   ]);
   cluster.faults.hidesCauses = true;
-  expect(type(`kubelab flow; kubelab flow list; kubelab flow ${root}`)).toMatch(
-    /^(?:error: drills and mock exams have no .*\n){3}$/,
+  expect(type(`kubelab flow; kubelab flow list; kubelab flow ${root}; kubelab what-if app.yaml`)).toMatch(
+    /^(?:error: drills and mock exams have no .*\n){4}$/,
   );
 });
 

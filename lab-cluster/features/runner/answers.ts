@@ -7,7 +7,7 @@ import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
 import { INVENTED } from '../../api/shared/object/stand-in.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
-import { failureOf } from '../../cluster/observe/observe-request.ts';
+import { failureOf } from '../../cluster/observe/requests/request-failure.ts';
 import type { LoggedRequest } from '../../components/network/logged-request.ts';
 import { HIDDEN } from '../../explain/judge/hidden-secrets.ts';
 import { failureAt, type RequestFailure } from '../../explain/judge/request/judge-request.ts';

@@ -191,8 +191,4 @@ test('a full log of inputs is named, and a drill offers nothing', async () => {
   expect(lab.ask(WEB_BOX, 'replicas', '4')).toBe(
     'This history cannot be repeated. The cluster got more requests than its log holds.',
   );
-  lab.cluster.faults.hidesCauses = true;
-  await expect(lab.offer(WEB_BOX)).rejects.toThrow('drills');
-  await expect(lab.tryEdit(webManifest())).rejects.toThrow('drills');
-  expect(() => lab.ask(WEB_BOX, 'replicas', '4')).toThrow('drills');
 });

@@ -33,14 +33,11 @@ function* offer(cluster: Cluster, options: ClusterOptions, address: BoxAddress, 
   return offerOf(subject, typeof present === 'object' ? yield* withMeasuredMemory(edit, present) : undefined);
 }
 
-/** Throws an error in a drill or an exam. */
 function begin(cluster: Cluster, options: ClusterOptions, question: WhatIfQuestion): Experiment | WhatIfRefusal {
   return 'address' in question ? beginReplay(cluster, options, question) : beginEdit(cluster, options, question);
 }
 
 function beginEdit(cluster: Cluster, options: ClusterOptions, question: EditQuestion): Experiment | WhatIfRefusal {
-  if (cluster.faults.hidesCauses)
-    throw new Error('What if would show the causes, so drills and mock exams do not have it.');
   if ('broken' in question && cluster.objectAt(question.broken) === undefined)
     return { stage: 'refused', reason: notFoundText(question.broken) };
   const edit = 'files' in question ? question : repairOf(cluster, question.broken);

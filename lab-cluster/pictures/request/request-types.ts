@@ -93,6 +93,8 @@ export interface Candidate extends PathPod {
   readonly state?: PodState | undefined;
   /** `not ready`, `terminating`, `on another node`, `app=test` */
   readonly reason?: string | undefined;
+  /** It was skipped because it does not declare the port that the Service names. */
+  readonly lacksPort?: true;
   /** The new connections that it got from the user's repeats of this request. */
   readonly tally?: number | undefined;
 }

@@ -27,7 +27,6 @@ export function pathSource(cluster: Cluster, atUs: Micros): PathSource {
     ...flowSource(cluster),
     listAt: <T extends KubeObject>(plural: string, timeUs: Micros) =>
       slot(known, `${plural} ${store.revisionAt(timeUs)}`, () => store.listAt<T>(plural, timeUs)),
-    hidesCauses: cluster.faults.hidesCauses,
     nodes: machines.nodes.map((node) => ({
       name: node.name,
       address: node.address,

@@ -32,7 +32,7 @@ export function packetFlow(facts: RequestFacts, root: number, assumed: string | 
     root,
     title: `a ${actionOf(facts.record).toLowerCase()} ${targetName(first.call)}`,
     startUs: (first.lookup ?? first.sender).timeUs,
-    ...(!first.facts.source.hidesCauses && { headline: requestHeadline(path, verdict) }),
+    headline: requestHeadline(path, verdict),
     steps,
     path,
     everyMessage: messages.sort((one, other) => one.timeUs - other.timeUs),

@@ -53,15 +53,13 @@ export function podsAround(
   const selected = living.filter((pod) => selects(service, pod));
   const own = selected.map((pod): Candidate => {
     const isOffered = offered?.includes(pod.status.podIP ?? '') ?? unreadiness(pod) === undefined;
-    const reason = isOffered ? undefined : (unreadiness(pod) ?? exclusion(call, pod, band));
     return {
       ...pathPod(source, pod),
       role: isOffered ? 'candidate' : 'skipped',
       state: unreadyState(call, pod),
-      reason,
+      ...(isOffered ? { reason: undefined } : exclusion(call, pod, band)),
     };
   });
-  if (source.hidesCauses) return own;
   const near = living.filter((pod) => !selects(service, pod) && nearlyMatches(call, service, pod, selected.length));
   return [
     ...own,
@@ -115,13 +113,15 @@ function unreadyState({ source, request }: CallFacts, pod: Pod): PodState | unde
   return isUnclear ? judgedState(pod, source.why(`pods/${keyOf(pod)}`, request.startUs)) : state;
 }
 
-/** Why a ready pod was not offered. */
-function exclusion({ named, source }: CallFacts, pod: Pod, band: PathService | undefined): string {
-  if (band === undefined) return named?.spec.clusterIP === 'None' ? 'not in the answer' : 'no endpoint';
+/** Why a pod was not offered. */
+function exclusion({ named }: CallFacts, pod: Pod, band?: PathService): Pick<Candidate, 'reason' | 'lacksPort'> {
+  const reason = unreadiness(pod);
+  if (reason !== undefined) return { reason };
+  if (band === undefined) return { reason: named?.spec.clusterIP === 'None' ? 'not in the answer' : 'no endpoint' };
   const { localPolicy, node, targetPort } = band;
-  if (localPolicy !== undefined && pod.spec.nodeName !== node) return 'on another node';
+  if (localPolicy !== undefined && pod.spec.nodeName !== node) return { reason: 'on another node' };
   const lacksPort = typeof targetPort === 'string' && !declaresPort(pod, targetPort);
-  return lacksPort && !source.hidesCauses ? `no port ${targetPort}` : 'not in the rules';
+  return lacksPort ? { reason: `no port ${targetPort}`, lacksPort } : { reason: 'not in the rules' };
 }
 
 function selects({ metadata, spec }: Service, pod: Pod): boolean {

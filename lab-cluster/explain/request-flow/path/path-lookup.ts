@@ -9,7 +9,7 @@ import { type CallFacts, fullNameOf } from './call-facts.ts';
 import { droppingGate } from './policy-gates.ts';
 
 export function lookupOf(call: CallFacts, cause: string | undefined): PathLookup | undefined {
-  const { lookup, sender, request, source } = call;
+  const { lookup, sender, request } = call;
   const namespace = sender?.metadata.namespace;
   if (lookup === undefined) {
     const { end } = call.walk;
@@ -29,7 +29,7 @@ export function lookupOf(call: CallFacts, cause: string | undefined): PathLookup
     ...(record && { record }),
     gate: loss?.type === 'policy' ? droppingGate(call, loss) : undefined,
     // A DNS server outside the cluster does not know the full name either.
-    meant: isUnknown && cause !== 'other-resolver' && !source.hidesCauses ? meantService(call, lookup) : undefined,
+    meant: isUnknown && cause !== 'other-resolver' ? meantService(call, lookup) : undefined,
   };
 }
 

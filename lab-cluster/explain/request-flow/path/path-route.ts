@@ -50,7 +50,7 @@ function forwardedPath(call: CallFacts, object: string): ForwardedPath | undefin
   const isRewritten = sentPath !== asked?.path;
   const hasPrefix = /^\/\w/.test(match?.path ?? '');
   if (!isRewritten && !hasPrefix) return undefined;
-  const route = source.hidesCauses ? undefined : source.objectAt(object, request.startUs);
+  const route = source.objectAt(object, request.startUs);
   const missingGroup = isRewritten ? missingRewriteGroup(route, match?.path) : undefined;
   return {
     path: brief(withoutSecrets(call, sentPath)),

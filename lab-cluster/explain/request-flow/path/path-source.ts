@@ -5,8 +5,6 @@ import type { PathPod } from '../../../pictures/request/request-types.ts';
 import type { FlowSource } from '../flow-source.ts';
 
 export interface PathSource extends FlowSource {
-  /** In a drill or exam, the path shows only what happened. */
-  readonly hidesCauses: boolean;
   /** In the order of the map. */
   readonly nodes: readonly { readonly name: string; readonly address: string; readonly isWorker: boolean }[];
   lookOf(pod: Pod): Pick<PathPod, 'workload' | 'colour' | 'symbol'>;

@@ -34,8 +34,7 @@ export function gateOf(call: CallFacts, side: Side): PolicyGate | undefined {
 }
 
 export function droppingGate(call: CallFacts, drop: Drop): PolicyGate {
-  const dropped = gate(call, drop.side, drop.policies, 'dropped');
-  return call.source.hidesCauses ? dropped : { ...dropped, found: foundInstead(call, drop) };
+  return { ...gate(call, drop.side, drop.policies, 'dropped'), found: foundInstead(call, drop) };
 }
 
 function gate(call: CallFacts, side: Side, keys: readonly string[], result: PolicyGate['result']): PolicyGate {

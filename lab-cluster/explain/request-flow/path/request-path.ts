@@ -21,12 +21,14 @@ export interface RequestFacts {
   /** With the record itself. */
   readonly repeats: readonly RequestRecord[];
   readonly failure: RequestFailure | undefined;
+  /** Each call passes it before the path and its steps are derived. */
+  readonly shownCall: (call: Call) => Call;
 }
 
 export function requestPath(facts: RequestFacts): RequestPath {
-  const { record, repeats, failure } = facts;
+  const { record, repeats, failure, shownCall } = facts;
   const [first, ...later] = facts.calls;
-  const derived = (call: CallFacts): Call => withTallies(callOf(call, facts), call, repeats);
+  const derived = (call: CallFacts): Call => withTallies(shownCall(callOf(call, facts)), call, repeats);
   const calls = [derived(first), ...later.map(derived)] as const;
   const client = clientOf(record.client, first);
   const touched = new Set(

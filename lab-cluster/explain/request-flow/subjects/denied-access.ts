@@ -3,7 +3,6 @@
 import type { ClusterRoleBinding } from '../../../api/rbac/cluster-role-binding/kind.ts';
 import type { PolicyRule } from '../../../api/rbac/rules-and-subjects.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import type { Micros } from '../../../base/sim/sim.ts';
 import type { Access } from '../../../components/apiserver/authz/access.ts';
 import { accessText, denialText } from '../../../components/apiserver/authz/permission.ts';
 import {
@@ -16,7 +15,6 @@ import {
 import { wordsOf } from '../../judge/diagnosis.ts';
 import { allows, type AnyRole, isBound, nearGrant } from '../../judge/facts/near-grant.ts';
 import type { Account, grantCauses, Miss } from '../../judge/wording/forbidden.ts';
-import type { FlowSource } from '../flow-source.ts';
 
 const GAPS: Readonly<Record<keyof typeof grantCauses, AccessGap>> = {
   roleMissing: 'role',
@@ -49,14 +47,12 @@ export interface DeniedAccess {
   readonly because: string | undefined;
 }
 
-/** Undefined while a task hides causes. */
+/** `stored` lists the objects as they were at the time of the request. */
 export function deniedAccess(
-  source: FlowSource,
+  stored: <T extends KubeObject>(plural: string) => readonly T[],
   access: Access,
-  timeUs: Micros,
   asked: 'request' | 'question',
-): DeniedAccess | undefined {
-  if (source.hidesCauses) return undefined;
+): DeniedAccess {
   const { user } = access;
   const [, namespace = '', account = ''] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user.name) ?? [];
   const requester = { namespace, account, user };
@@ -64,7 +60,7 @@ export function deniedAccess(
     account === '' ? { kind: 'User', name: user.name } : { kind: 'ServiceAccount', name: account, namespace };
   const request = requestOf(access);
   const list = <T extends KubeObject>(plural: string, within?: string): readonly T[] =>
-    source.listAt<T>(plural, timeUs).filter(({ metadata }) => within === undefined || metadata.namespace === within);
+    stored<T>(plural).filter(({ metadata }) => within === undefined || metadata.namespace === within);
   const near = access.isResource ? nearGrant(request, requester, { list }) : undefined;
   const miss = near?.diagnosis.evidence as NearMiss | undefined;
   const own = [...list<ClusterRoleBinding>('rolebindings'), ...list<ClusterRoleBinding>('clusterrolebindings')].filter(

@@ -30,7 +30,7 @@ import { completeWalk } from '../../../cluster/observe/observe-request.ts';
 import { outcomeWithoutChange, runningTraffic, trafficAction } from '../../../cluster/traffic/traffic-action.ts';
 import type { Action } from '../../../cluster/cluster-types.ts';
 import { chosenFlow } from '../../../cluster/observe/choose-flow.ts';
-import { whyAnything } from '../../../cluster/observe/why-anything.ts';
+import { disclosureOf } from '../../../cluster/observe/secrecy.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
@@ -72,9 +72,27 @@ const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the sim
 
 "kubelab COMMAND --help" has the details.`;
 
-const USAGE_FOR_FILES = new Map(
-  Object.entries({ confirm: CONFIRM_USAGE, test: TEST_USAGE, try: TRY_USAGE, 'what-if': WHAT_IF_USAGE }),
-);
+const FILE_COMMANDS = { confirm: CONFIRM_USAGE, test: TEST_USAGE, try: TRY_USAGE, 'what-if': WHAT_IF_USAGE };
+const USAGE_FOR_FILES = new Map(Object.entries(FILE_COMMANDS));
+
+type CommandName = ClusterCommand['command'] | keyof typeof FILE_COMMANDS;
+
+/** A drill or an exam refuses what exists to show causes. The other commands get their answers without them. */
+const REVEALS_CAUSES: Readonly<Record<CommandName, 'always' | 'in its picture' | 'never'>> = {
+  flow: 'always',
+  test: 'always',
+  try: 'always',
+  'what-if': 'always',
+  why: 'in its picture',
+  packet: 'in its picture',
+  component: 'never',
+  confirm: 'never',
+  'control-plane': 'never',
+  fault: 'never',
+  machine: 'never',
+  traffic: 'never',
+  worker: 'never',
+};
 
 export function createKubelab(link: ComputerLink): Tool {
   return defineTool({
@@ -97,6 +115,9 @@ export function createKubelab(link: ComputerLink): Tool {
         yield* process.print(toBytes(`${usage ?? OVERVIEW}\n`));
         return 0;
       }
+      const refused = refusedPart(link, args);
+      if (refused !== undefined)
+        return yield* fail(process, `drills and mock exams have no ${refused}, because it would show the causes`);
       try {
         if (name === 'try') return yield* tryInShell(process, link, rest);
         if (name === 'confirm') return yield* confirmInShell(process, rest);
@@ -123,6 +144,12 @@ export function createKubelab(link: ComputerLink): Tool {
       }
     },
   });
+}
+
+function refusedPart({ cluster }: ComputerLink, [name = '', ...words]: readonly string[]): string | undefined {
+  const reveals = cluster.faults.hidesCauses ? REVEALS_CAUSES[name as CommandName] : 'never';
+  if (reveals === 'always') return `"kubelab ${name}"`;
+  return reveals === 'in its picture' && words.some((word) => word.startsWith('--picture')) ? '--picture' : undefined;
 }
 
 function* printHelp(process: Process, query: string): Task<number> {
@@ -165,10 +192,11 @@ function contextNamespace(process: Process, args: ClusterCommand | WhatIfArgumen
 }
 
 /** What can follow these words. */
-function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readonly string[]): readonly string[] {
+function choicesFor(link: ComputerLink, [command, first, ...more]: readonly string[]): readonly string[] {
+  const { cluster } = link;
   const { kernel, machines, store } = cluster.parts;
   if (command === undefined) return [...Object.keys(CLUSTER_USAGE), ...USAGE_FOR_FILES.keys(), UNDO_FILES];
-  if (command === UNDO_FILES) return [];
+  if (command === UNDO_FILES || refusedPart(link, [command]) !== undefined) return [];
   if (command === 'fault') return first === undefined ? FAULT_WORDS : faultChoices(cluster, first, more);
   if (command === 'flow') return flowChoices(cluster, more.at(-1) ?? first);
   if (more.length > 0) return [];
@@ -199,7 +227,7 @@ function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readon
 
 function flowChoices(cluster: ComputerLink['cluster'], last: string | undefined): readonly string[] {
   if (last === '--format') return ['text', 'json'];
-  const ids = cluster.faults.hidesCauses ? [] : cluster.actions(5).map(({ root }) => String(root));
+  const ids = cluster.actions(5).map(({ root }) => String(root));
   return [...(last === undefined ? ['list', ...ids] : []), '--all', '--format', '--sequence', '--picture', '--step'];
 }
 
@@ -230,7 +258,7 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
   }
   switch (question.method) {
     case 'why':
-      return whyAnything(cluster, question.params.object);
+      return disclosureOf(cluster).why(cluster, question.params.object);
     case 'problemReport':
       return cluster.problemReport(question.params.namespace);
     case 'box':

@@ -40,8 +40,6 @@ export function* runRehearsal(
   const args = argumentsOf([...configFlags('test', words, where, own), ...words], absolute);
   if (args.format === 'sarif' || args.format === 'github')
     throw new Error(`--format ${args.format} is for CI, so only the installed kubelab command has it`);
-  if (cluster.faults.hidesCauses)
-    throw new Error('drills and mock exams have no rehearsal, because it would show the causes');
   if (waitFor === undefined)
     throw new Error(
       '"kubelab test" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions',

@@ -49,8 +49,6 @@ export function* tryInShell(
   const seed = valid(
     wholeNumber(values.get('--seed') ?? '1') ?? `--seed takes a whole number, not "${values.get('--seed')}"`,
   );
-  if (cluster.faults.hidesCauses)
-    throw new Error('drills and mock exams have no "kubelab try", because it would show the causes');
   if (waitFor === undefined)
     throw new Error(
       '"kubelab try" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions',
