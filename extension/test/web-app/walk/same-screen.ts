@@ -86,7 +86,7 @@ function screenOf({ tab }: Walk): Promise<Screen> {
         steps: panel.querySelector('.step-track')?.classList[1] ?? '',
       },
       // Countdowns and ages follow the clock.
-      card: card.replace(/\s+/g, ' ').replace(/\d+:\d\d|(?:[\d.]+\s(?:m?s|min|h)\s)+ago|just now/g, '…'),
+      card: card.replace(/\s+/g, ' ').replace(/\d+:\d\d|(?:[\d.]+\s(?:ms|s|m|min|h|d)\s)+ago|just now/g, '…'),
       isLive: has('.clock-chip.now, .step-track.action, .card progress'),
     };
   });
