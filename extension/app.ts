@@ -4,7 +4,7 @@ import type * as vscode from 'vscode';
 import type { KubeApi } from '../lab-cluster/clients/kubectl/kube-api.ts';
 import type { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
 import type { Activities } from './activity/activities.ts';
-import type { Secrecy } from './activity/secrecy.ts';
+import type { Reveals, Secrecy } from './activity/secrecy.ts';
 import type { ListedCommand } from './commands/palette/picker-place.ts';
 import type { DebugSupport } from './debug/debug-support.ts';
 import type { Leftovers } from './editor/lenses/leftovers.ts';
@@ -51,7 +51,7 @@ interface WarningInputs {
 export interface App {
   readonly extension: vscode.ExtensionContext;
   /** The commands that this host has registered. */
-  readonly commands: ListedCommand<App>[];
+  readonly commands: (ListedCommand<App> & { readonly reveals: Reveals })[];
   readonly lab: LabClient;
   /** What a drill, an exam or an open question hides. */
   readonly secrecy: Secrecy;

@@ -1,18 +1,27 @@
 // Goes through every command, to see which of them a drill, an open question and a mock exam refuse.
 import { expect, test, vi } from 'vitest';
-import type { Command } from '../commands/command.ts';
+import type { RegisteredCommand } from '../commands/command.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import { hides } from '../test/stand-in/secrets.ts';
 import type { User } from '../test/stand-in/user.ts';
 
-const EXPLAINING = ['lookInside', 'validateFile', 'whatIf', 'why'];
-const NAMING_CAUSES = ['previewApplication', 'previewSource', 'rehearse', 'rehearseUpgrade', 'repair', 'savePicture'];
+const EXPLAINING = [
+  'lookInside',
+  'previewApplication',
+  'previewSource',
+  'rehearse',
+  'rehearseUpgrade',
+  'validateFile',
+  'whatIf',
+  'why',
+];
+const NAMING_CAUSES = ['repair', 'savePicture'];
 
 /** Calls each command without letting it act, because many of them would end the situation under test. */
 async function commandsThat(outcome: 'run' | 'are refused', user: User): Promise<readonly string[]> {
   const names: string[] = [];
   for (const command of user.app.commands) {
-    const run = vi.spyOn(command as Command, 'run').mockImplementation(() => undefined);
+    const run = vi.spyOn(command as RegisteredCommand, 'run').mockImplementation(() => undefined);
     const name = command.id.replace('kubelab.', '');
     await user.quietly(() => user.runs(name, 'an argument'));
     if (run.mock.calls.length > 0 === (outcome === 'run')) names.push(name);

@@ -82,7 +82,7 @@ export class ClusterView implements vscode.Disposable {
       shareSurroundings(state, services),
       panel.onLoad(() => this.#greetPage()),
       panel.onLeave(() => this.#dropPage()),
-      secrecy.onChange(() => secrecy.hidesCauses && this.previews.end()),
+      secrecy.onChange(() => secrecy.hidesExplanations && this.previews.end()),
     );
     this.previews = new PreviewSlot(panel, state);
   }
@@ -168,11 +168,11 @@ export class ClusterView implements vscode.Disposable {
 
   /** A text names an object or a component. */
   showBox(box: BoxAddress | string): void {
-    this.#reveal({ type: 'showBox', box });
+    this.#go({ type: 'showBox', box });
   }
 
   tryEdit(question: TrialQuestion): void {
-    this.#reveal({ type: 'tryEdit', question });
+    this.#go({ type: 'tryEdit', question });
   }
 
   showPast(timeUs: number, object?: string): void {
@@ -209,11 +209,6 @@ export class ClusterView implements vscode.Disposable {
 
   get #hasTurnedAway(): boolean {
     return this.actions.isOvertaken && !this.isVisible;
-  }
-
-  /** For the screens that give away what a drill or a question hides. A command that asks for one says why it can't. */
-  #reveal(navigation: Navigation): void {
-    if (!this.#secrecy.hidesExplanations) this.#go(navigation);
   }
 
   #go(navigation: Navigation): void {

@@ -11,6 +11,7 @@ import { showWarning } from '../notifications.ts';
 import { WorkspaceProjects } from '../project/workspace-projects.ts';
 import { readSetting } from '../settings.ts';
 import { manifestFiles } from './manifests.ts';
+import { mayMark } from './shown-marks.ts';
 import type { WorkspaceFiles } from './workspace-files.ts';
 
 /** Changes on disk and in the cluster reach the warnings this often. */
@@ -40,7 +41,7 @@ export class ApplicationWarnings implements vscode.Disposable {
     this.#app = app;
     this.#files = files;
     this.#projects = new WorkspaceProjects(app, files, () => this.#isWanted);
-    const { manifests, lab, secrecy } = app;
+    const { manifests, lab } = app;
     const follow = (part: 'files' | 'settings' | 'cluster' | 'projects'): void => {
       this.#stale[part] = true;
       if (this.#isWanted) this.#follow();
@@ -59,7 +60,6 @@ export class ApplicationWarnings implements vscode.Disposable {
       this.#projects.onChange(() => follow('projects')),
       manifests.onDidRead(({ document }) => this.#refresh(document)),
       manifests.onDidClose(() => this.#refresh()),
-      secrecy.onChange(() => this.#refresh()),
       files.onChangeOnDisk((uri) => {
         if (uri === undefined || uri.path.includes('/.kubelab')) forgetImages();
         follow('files');
@@ -137,9 +137,7 @@ export class ApplicationWarnings implements vscode.Disposable {
     const open = this.#open();
     if (edited !== undefined && !open.includes(edited)) manifests.setWarnings(edited, []);
     this.#outdated = [...open.filter((each) => each === edited), ...open.filter((each) => each !== edited)];
-    if (this.#app.secrecy.hidesCauses)
-      for (const document of this.#outdated.splice(0)) manifests.setWarnings(document, []);
-    else if (this.#isWanted) void this.#work();
+    if (this.#isWanted) void this.#work();
   }
 
   #work(): Promise<void> {
@@ -174,7 +172,7 @@ export class ApplicationWarnings implements vscode.Disposable {
     const warnings = await reader.call('warnings', { file: document.uri.toString() });
     if (warnings === null) this.sendAgain();
     else if (document.version === version)
-      manifests.setWarnings(document, this.#app.secrecy.hidesCauses ? [] : warnings);
+      manifests.setWarnings(document, mayMark(this.#app, document.uri, 'warning') ? warnings : []);
     return warnings !== null && document.version === version;
   }
 

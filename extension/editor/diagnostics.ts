@@ -1,14 +1,13 @@
 // Underlines errors in open manifests, and the warnings about their application. It offers quick fixes.
 import { vscode } from '../vscode.ts';
 import { manifestDocuments } from './manifests.ts';
-import { fileSelector, hasPath } from '../host/places.ts';
+import { fileSelector } from '../host/places.ts';
 import { warningCode } from '../manual/manual-link.ts';
 import { explainedDiagnostic, originalTextHover } from './original-texts.ts';
 import type { Problem, TextChange } from '../../lab-cluster/manifests/validation/manifest-types.ts';
 import { withoutExplainedUnits } from '../../lab-cluster/manifests/validation/unit-warnings.ts';
-import { host } from '#host';
 import type { App } from '../app.ts';
-import { isOfCourse } from '../lessons/folder-paths.ts';
+import { mayMark } from './shown-marks.ts';
 
 /** More problems in one file would slow down the editor. */
 const maxShown = 1000;
@@ -19,21 +18,21 @@ export const severities = {
   information: vscode.DiagnosticSeverity.Information,
 };
 
-export function createDiagnostics({ manifests, secrecy, extension }: App): vscode.Disposable {
+export function createDiagnostics(app: App): vscode.Disposable {
+  const { manifests } = app;
   const errors = vscode.languages.createDiagnosticCollection('kubelab');
   // Warnings arrive later than errors. In one collection, they would vanish for a moment at each keystroke.
   const warnings = vscode.languages.createDiagnosticCollection('kubelab-application');
-  let { hidesAnswer } = secrecy;
   const show = (
     collection: vscode.DiagnosticCollection,
     document: vscode.TextDocument,
     problems: readonly Problem[],
   ): void => {
-    // An underline in a lesson's file would answer its open question.
-    const isHidden = hidesAnswer && hasPath(document.uri) && isOfCourse(extension, host.pathOf(document.uri));
+    // Hidden warnings never arrive here, so only the rule for errors is left.
+    const shown = mayMark(app, document.uri, 'error') ? problems.slice(0, maxShown) : [];
     collection.set(
       document.uri,
-      isHidden ? [] : problems.slice(0, maxShown).map((problem) => diagnosticOf(document, problem)),
+      shown.map((problem) => diagnosticOf(document, problem)),
     );
   };
   // Fix All reads the file many times, so its edit is computed only once the user chooses it.
@@ -75,9 +74,9 @@ export function createDiagnostics({ manifests, secrecy, extension }: App): vscod
       if (read.some(({ severity }) => severity === 'warning'))
         show(errors, document, withoutExplainedUnits(read, found));
     }),
-    secrecy.onChange(() => {
-      if (hidesAnswer === secrecy.hidesAnswer) return;
-      hidesAnswer = secrecy.hidesAnswer;
+    app.secrecy.onChange(() => {
+      for (const document of vscode.workspace.textDocuments)
+        if (!mayMark(app, document.uri, 'warning')) manifests.setWarnings(document, []);
       manifests.readAllAgain();
     }),
     manifests.onDidClose((uri) => {

@@ -6,7 +6,7 @@ import { host } from '#host';
 import { fileSelector, hasPath } from '../host/places.ts';
 import { severities } from '../editor/diagnostics.ts';
 import { explainedDiagnostic } from '../editor/original-texts.ts';
-import { isOfCourse } from '../lessons/folder-paths.ts';
+import { mayMark } from '../editor/shown-marks.ts';
 import { dependsOn, type OpenSources } from './open-sources.ts';
 import type { App } from '../app.ts';
 import type { SourceCheck, SpotProblem } from './source-protocol.ts';
@@ -79,13 +79,11 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
   }
 
   #show(): void {
-    const { secrecy, extension } = this.#app;
-    const isHidden = (path: string): boolean =>
-      secrecy.hidesCauses || (secrecy.hidesAnswer && isOfCourse(extension, path));
     // A base may lack what its overlays add, so it gets no warnings until the user has chosen.
     const typed = this.#open.checked.flatMap(({ check, open }) =>
       check.problems.filter(
-        ({ isAboutApplication, path }) => !isAboutApplication || (!isHidden(path) && open !== 'overlay'),
+        ({ isAboutApplication, path }) =>
+          !isAboutApplication || (open !== 'overlay' && mayMark(this.#app, host.uriOf(path), 'warning')),
       ),
     );
     const rejected = [...this.#rejections.values()].flatMap(({ problems, by }) =>

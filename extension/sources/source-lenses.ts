@@ -14,6 +14,7 @@ import {
   type State,
   undoAction,
   whyAction,
+  withoutEffects,
 } from '../editor/lenses/lens-row.ts';
 import type { ApplyForecast } from '../../lab-cluster/index.ts';
 import { lensesAt } from '../editor/lenses/code-lens.ts';
@@ -21,6 +22,7 @@ import { isSame, rowWithForecast } from '../editor/lenses/forecast-row.ts';
 import { leftoverLenses } from '../editor/lenses/leftover-row.ts';
 import { hasEarlierRevision } from '../editor/lenses/object-row.ts';
 import { LensRequests } from '../editor/lenses/lens-requests.ts';
+import { shownRow } from '../editor/lenses/shown-row.ts';
 import { shownHealth } from '../kube/cluster-verdicts.ts';
 import { withEndpoints } from '../kube/endpoints.ts';
 import { keyText, refOf } from '../kube/owners.ts';
@@ -199,9 +201,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     // A base may run under the names that an overlay gives it.
     const hasState = this.#releases.isKnown && (plan.open !== 'overlay' || present.length > 0);
     const state = hasState ? this.#state(plan, refs, present) : undefined;
-    const isExam = this.#app.secrecy.hidesExplanations;
-    const undo = isExam || plan.installed !== undefined ? [] : this.#undo(present);
-    const rehearse = this.#app.secrecy.hidesCauses ? [] : [rehearseAction(document.uri)];
+    const undo = plan.installed !== undefined ? [] : this.#undo(present);
     const { apply, diff, preview, remove } = actionsOf(plan, document.uri);
     const isApplied = plan.installed !== undefined || present.length > 0;
     // Until the user has chosen a release or an overlay, any of them may be in the cluster.
@@ -212,7 +212,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
       preview,
       diff,
       ...choicesOf(member, plan, document.uri),
-      ...rehearse,
+      rehearseAction(document.uri),
       ...(mayExist ? [remove] : []),
     ];
     const usual = isApplied ? diff : preview;
@@ -222,15 +222,16 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const maySupply =
       this.#open.checkOf(plan)?.leftOut.length !== 0 &&
       forecast?.objects.some(({ rejection, stored }) => rejection && !stored);
-    const hidesEffects = isExam || isOpen || maySupply === true;
-    return lensesOfRow(rowWithForecast(row, forecast, { diff, hidesEffects, hasOtherValues: hasOtherValues(plan) }));
+    const whole = rowWithForecast(row, forecast, { diff, hasOtherValues: hasOtherValues(plan) });
+    return lensesOfRow(shownRow(this.#app, isOpen || maySupply === true ? withoutEffects(whole) : whole));
   }
 
   #undo(present: readonly ObjectRef[]): readonly Action[] {
     return present.flatMap((ref) => {
       const object = this.#app.store.get(ref.plural, keyText(ref));
       const [problem] = this.#app.verdicts.problemsOf(refText(ref));
-      return (object && hasEarlierRevision(object) && this.#healthOf(ref) === 'bad' && undoAction(ref, problem)) || [];
+      const isBroken = this.#app.verdicts.brokenState(refText(ref)) !== undefined;
+      return (object && hasEarlierRevision(object) && isBroken && undoAction(ref, problem)) || [];
     });
   }
 

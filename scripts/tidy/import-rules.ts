@@ -456,6 +456,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'features/manual/manual-types.ts',
       'base/text/database-ports.ts',
       'base/text/file-text.ts',
+      'base/text/hash-text.ts',
       'base/text/manual-reference.ts',
       'base/text/phrases.ts',
       'base/text/object-actions.ts',

@@ -1,6 +1,4 @@
 // Turns the state of the view into the parts of the Application picture. It repeats no step whose inputs are the same.
-import { hidesExplanations } from '../store/hidden-explanations.ts';
-import { diagramWithoutCauses } from '../../lab-cluster/explain/symptoms/diagram.ts';
 import type { Diagram, Traffic } from '../../lab-cluster/pictures/diagram-types.ts';
 import { boundsOf } from '../../lab-cluster/pictures/layout/boxes.ts';
 import type { Box, Measure } from '../../lab-cluster/pictures/layout-types.ts';
@@ -35,7 +33,6 @@ class Drawer {
   #source = '';
   readonly #keepTroubles = keepEqual<readonly Trouble[]>();
   readonly #hidden = memo(hiddenOf);
-  readonly #withoutCauses = memo(diagramWithoutCauses);
   readonly #painted = memo(painted);
   readonly #overview = new Overview();
 
@@ -48,12 +45,11 @@ class Drawer {
     const { drawing: choices, subject } = state;
     const preview = previewOf(state);
     const application = shownApplication(state);
-    const whole = preview?.diagram ?? application?.diagram;
-    if (whole === undefined) return undefined;
+    const diagram = preview?.diagram ?? application?.diagram;
+    if (diagram === undefined) return undefined;
     const report = shownReport(state);
     if (report !== undefined)
-      return this.#overview.draw(whole, { ...size, measure }, report === 'known' ? state.known : undefined);
-    const diagram = hidesExplanations(state) ? this.#withoutCauses(whole) : whole;
+      return this.#overview.draw(diagram, { ...size, measure }, report === 'known' ? state.known : undefined);
     const source = JSON.stringify([preview?.title, choices.toggled, state.endedClusters]);
     if (source !== this.#source) this.forget();
     this.#source = source;

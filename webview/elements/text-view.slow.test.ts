@@ -3,6 +3,7 @@ import { html } from 'lit';
 import { expect, test } from 'vitest';
 import { node } from '../dev/rows.ts';
 import { labState } from '../dev/scene.ts';
+import { shownState } from '../store/secrecy.ts';
 import { pictureOf } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { button, click, draw, find, fire, pass, texts } from '../testing/browser.ts';
@@ -107,7 +108,8 @@ test("an open question hides the scheduler's queue and the countdowns", async ()
   const view = await connect(the.smallScene);
   const read = async (hidesAnswer: boolean) => {
     const lesson = { place: '', title: '', hidesCauses: false, hidesAnswer };
-    await show(view, the.stateWith({ ...the.nodeOff, pods: [the.webPod('c', '', the.starting)] }, { lesson }));
+    const whole = the.stateWith({ ...the.nodeOff, pods: [the.webPod('c', '', the.starting)] }, { lesson });
+    await show(view, shownState(whole));
     return texts('.text-view')[0]?.match(/unscheduled|has a node|web-\w+-c|NotReady in|Eviction in/g);
   };
   expect(await read(false)).toEqual(['unscheduled', 'web-7d9f8c6b5-c', 'NotReady in', 'Eviction in']);

@@ -1,7 +1,7 @@
 // The text view: the content of the picture as text, for screen readers and for users who prefer text.
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state as stateProperty } from 'lit/decorators.js';
-import { hidesExplanations } from '../store/hidden-explanations.ts';
+import { hidesExplanations } from '../store/secrecy.ts';
 import type { LoopRow, NodeRow, ServiceRow } from '../../lab-cluster/index.ts';
 import { overviewText } from '../store/attention.ts';
 import type { Conductor } from '../store/conductor.ts';
@@ -12,7 +12,7 @@ import { type Picture, podsOn } from '../store/picture.ts';
 import { podLabel, podLook, podObject, rollouts } from '../store/pods.ts';
 import { lastRefusal, stateText, waitingClients } from '../store/cluster-state.ts';
 import { pictureOf, shownFlow } from '../store/subject.ts';
-import { shownProblems, ownAssumptions } from '../store/verdicts.ts';
+import { lastingProblems, ownAssumptions } from '../store/verdicts.ts';
 import { bookmarksOf, dueOf, isPast, nowOf, shownClock } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { count, countdown, nameOf, percent, plural, sentence } from '../store/format.ts';
@@ -116,7 +116,7 @@ function now(state: ViewState): TemplateResult {
 
 /** The problems, and what the simulation only assumes. */
 function verdicts(state: ViewState): TemplateResult {
-  const links = shownProblems(state).map(
+  const links = lastingProblems(state.picture).map(
     (link) =>
       html`<li>${objectLink(link.object)}: ${link.title} ${link.state}: ${sentence(link.because)} ${link.repair}</li>`,
   );

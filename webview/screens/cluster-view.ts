@@ -16,8 +16,8 @@ import { partNamed } from '../inside/named-part.ts';
 import type { RequestScreens } from '../inside/request/request-screen.ts';
 import { withResult } from '../result/result-screen.ts';
 import type { Conductor } from '../store/conductor.ts';
-import { hidesExplanations } from '../store/hidden-explanations.ts';
 import { keepEqual } from '../store/memo.ts';
+import { allowedOffers, hidesExplanations, secrecySentence } from '../store/secrecy.ts';
 import { shownRequest } from '../store/shown-request.ts';
 import { shownReport } from '../store/shown-result.ts';
 import { messageText } from '../store/steps.ts';
@@ -30,7 +30,7 @@ import { addStyles } from '../theme/styles.ts';
 import { iconButton } from '../theme/toolkit.ts';
 import { startScreen, withPage } from './page-screens.ts';
 import type { ScreenContext } from './screen-parts.ts';
-import { architecture, previewScreen, tabScreen } from './tab-screen.ts';
+import { architecture, previewScreen, puzzleScreen, tabScreen } from './tab-screen.ts';
 import { withWaysToFilm } from './with-film.ts';
 import styles from './cluster-view.css' with { type: 'text' };
 import { shownFilm } from '../store/film-link.ts';
@@ -155,23 +155,43 @@ export class ClusterView extends ViewElement {
         isFilm: isOpen(view, 'film'),
       });
       const context = { view, conductor: this.conductor, size: layout.picture, explainWidth: layout.explain.width };
-      const own = withPage(withLastTrial(withWaysToFilm(this.#screenOf(context), context), context), context);
+      const own = withPage(this.#screenOf(context), context);
       const screen = isOpen(view, 'film') ? own : withResult(own, context, layout.card === 'report beside');
-      return { layout, screen: { ...screen, story: this.#keepStory(screen.story) } };
+      const story = this.#keepStory({ ...screen.story, offers: allowedOffers(view, screen.story.offers) });
+      return { layout, screen: { ...screen, story } };
     };
     const result = layOut(view.isExplained);
     return view.isExplained && result.screen.explanation === undefined ? layOut(false) : result;
   }
 
   #screenOf(context: ScreenContext): Screen {
-    const { view, size } = context;
+    const { view } = context;
     const shown = shownFilm(view);
     const film = shown && this.#loadedScreens()?.film.screenOf(context, shown);
     if (film !== undefined) return film;
-    const preview = previewOf(view);
+    const sentence = secrecySentence(view);
+    if (sentence === undefined) return withLastTrial(withWaysToFilm(this.#usualScreen(context), context), context);
+    return this.#startScreen(context) ?? this.#puzzleScreen(context, sentence);
+  }
+
+  #usualScreen(context: ScreenContext): Screen {
+    const preview = previewOf(context.view);
     if (preview !== undefined) return previewScreen(context, preview, this.themeVersion);
-    if (view.lab?.phase === 'running' && view.hasPicture)
-      return this.#innerScreen(context) ?? tabScreen(context, this.themeVersion);
+    return this.#startScreen(context) ?? this.#innerScreen(context) ?? tabScreen(context, this.themeVersion);
+  }
+
+  /** In a drill the learner may send requests, and sees their answers. */
+  #puzzleScreen(context: ScreenContext, sentence: string): Screen {
+    const story: Story = { tone: 'plain', sign: { icon: 'flag' }, sentence, offers: [] };
+    const screen = puzzleScreen(context, story, this.themeVersion);
+    const request = context.view.lesson?.hidesAnswer === true ? undefined : shownRequest(context.view);
+    const client = request && this.#loadedScreens()?.request.clientOnly(context, request);
+    return client === undefined ? screen : { ...screen, ...client, menu: [] };
+  }
+
+  /** Undefined once the cluster has sent a picture. */
+  #startScreen({ view, size }: ScreenContext): Screen | undefined {
+    if (view.lab?.phase === 'running' && view.hasPicture) return undefined;
     return startScreen(
       startStory(view),
       this.hasElements && tabBeforePicture(view) === 'cluster' ? architecture(view, size) : nothing,
@@ -181,7 +201,7 @@ export class ClusterView extends ViewElement {
   #innerScreen(context: ScreenContext): Screen | undefined {
     const { view } = context;
     const request = shownRequest(view);
-    if ((request === undefined && !isOpen(view, 'box', 'trial')) || view.lesson?.hidesAnswer === true) return undefined;
+    if (request === undefined && !isOpen(view, 'box', 'trial')) return undefined;
     const screens = this.#loadedScreens();
     return screens?.box.screenOf(context) ?? (request && screens?.request.screenOf(context, request));
   }

@@ -3,7 +3,6 @@
 import { html } from 'lit';
 import type { Size } from '../frame/frame-layout.ts';
 import type { Clock, Crumb, ExplainContent, Transport } from '../frame/screen.ts';
-import type { Story } from '../frame/story.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { nameOf } from '../store/format.ts';
 import { placeOf } from '../store/places.ts';
@@ -66,15 +65,6 @@ export function selectionTitle({ subject }: ViewState): string | undefined {
   if (subject.kind === 'object') return `About ${nameOf(subject.object)}`;
   if (subject.kind === 'component') return `About ${placeOf(subject.component).title}`;
   return subject.kind === 'cause' ? 'Why this happened' : undefined;
-}
-
-/** The story of a drill, and of a lesson's open question. */
-export function hiddenStory({ lesson }: ViewState): Story {
-  const sentence =
-    lesson?.hidesAnswer === true
-      ? 'Predict first. The explanations return after your answer.'
-      : 'During a drill, the causes are hidden until you finish.';
-  return { tone: 'plain', sign: { icon: 'flag' }, sentence, offers: [] };
 }
 
 export function sequenceDiagram(view: ViewState, step: number, { width, height }: Size): unknown {

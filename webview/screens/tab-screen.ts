@@ -10,7 +10,6 @@ import type { MenuItem } from '../menus/menu-list.ts';
 import type { Preview } from '../protocol.ts';
 import type { Offer } from '../store/caption.ts';
 import { count } from '../store/format.ts';
-import { hidesExplanations } from '../store/hidden-explanations.ts';
 import { boxFor } from '../store/opened-box.ts';
 import { shownOpening } from '../store/opening.ts';
 import { shownReport } from '../store/shown-result.ts';
@@ -32,7 +31,6 @@ import { addStyles } from '../theme/styles.ts';
 import {
   clockAt,
   explanationOf,
-  hiddenStory,
   replayCrumbs,
   type ScreenContext,
   selectionTitle,
@@ -49,24 +47,37 @@ const sequenceWidth = 520;
 /** `themeVersion` changes with the theme. */
 export function tabScreen(context: ScreenContext, themeVersion: number): Screen {
   const { view, conductor } = context;
-  const isHidden = hidesExplanations(view);
-  const hasSequence = shownTab(view) === 'cluster' && shownFile(view) === undefined && !isHidden;
+  const hasSequence = shownTab(view) === 'cluster' && shownFile(view) === undefined;
   const sequence = hasSequence ? sequenceLevel(context) : undefined;
-  const story = isHidden ? hiddenStory(view) : withFaultyField(context, subjectStory(view));
+  const story = withFaultyField(context, subjectStory(view));
   const replay = replayCrumbs(context);
   const opener =
-    isHidden || shownReport(view) !== undefined
-      ? nothing
-      : html`<kl-open .conductor=${conductor} .view=${view}></kl-open>`;
+    shownReport(view) !== undefined ? nothing : html`<kl-open .conductor=${conductor} .view=${view}></kl-open>`;
   return {
     trail: [...replay, ...(sequence?.crumbs ?? [])],
     clock: clockAt(view.cursor, view.lab),
     picture: html`${sequence?.isShown ? withSequence(context) : tabPicture(context, themeVersion)}${opener}`,
     story,
-    explanation: isHidden ? undefined : explanationOf(context, explainTitle(view, story)),
+    explanation: explanationOf(context, explainTitle(view, story)),
     track: trackOf(view),
     transport: transportOf(context),
     menu: [...(sequence?.menu ?? []), ...(replay.length > 0 ? [otherTabItem(context)] : []), ...mapItems(context)],
+  };
+}
+
+/** The screen of a drill or an open question. It has only what is listed here, so nothing new can slip into it. */
+export function puzzleScreen(context: ScreenContext, story: Story, themeVersion: number): Screen {
+  const { view } = context;
+  const trail = replayCrumbs(context);
+  return {
+    trail,
+    clock: clockAt(view.cursor, view.lab),
+    picture: tabPicture(context, themeVersion),
+    story,
+    explanation: undefined,
+    track: { kind: 'history' },
+    transport: transportOf(context),
+    menu: [...(trail.length > 0 ? [otherTabItem(context)] : []), ...mapItems(context)],
   };
 }
 
@@ -165,7 +176,7 @@ function explainTitle(view: ViewState, { problem }: Story): string {
 function trackOf(view: ViewState): Track {
   const { step, walk } = pictureOf(view);
   const flow = step > 0 || walk !== undefined ? shownFlow(view) : undefined;
-  if (flow === undefined || flow.steps.length === 0 || view.lesson?.hidesCauses === true) return { kind: 'history' };
+  if (flow === undefined || flow.steps.length === 0) return { kind: 'history' };
   return { kind: 'steps', flow, current: step, opening: shownOpening(view, flow) };
 }
 

@@ -1,11 +1,10 @@
 // The ways into a film from the other screens: Back from a request that a dot has led to, and the items under ⋯.
 import type { Screen } from '../frame/screen.ts';
-import { hidesExplanations } from '../store/hidden-explanations.ts';
 import { isOpen, levelOf } from '../store/levels.ts';
 import type { ScreenContext } from './screen-parts.ts';
 
 export function withWaysToFilm(screen: Screen, { view, conductor }: ScreenContext): Screen {
-  if (isOpen(view, 'film') || hidesExplanations(view)) return screen;
+  if (isOpen(view, 'film')) return screen;
   const { films } = conductor;
   const [request, ...below] = screen.trail;
   const from = levelOf(view, 'fromFilm');

@@ -5,7 +5,7 @@ import type { Picture } from './picture.ts';
 import { placeOf } from './places.ts';
 import { podLook, podObject } from './pods.ts';
 import { count, nameOf, plural } from './format.ts';
-import { shownProblems, lastingProblems, ownAssumptions } from './verdicts.ts';
+import { lastingProblems, ownAssumptions } from './verdicts.ts';
 import type { ViewData } from './view-data.ts';
 import { processCause } from '../../lab-cluster/explain/judge/machinery.ts';
 
@@ -84,7 +84,7 @@ export function needsAttention(picture: Picture): readonly Attention[] {
 
 /** Sentences that follow `overviewText`, each after a space. */
 export function verdictCounts(view: ViewData): string {
-  const links = shownProblems(view).length;
+  const links = lastingProblems(view.picture).length;
   const assumed = ownAssumptions(view.picture).length;
   return `${links === 0 ? '' : ` ${plural(links, 'problem')}.`}${assumed === 0 ? '' : ` ${plural(assumed, 'object')} assumed.`}`;
 }

@@ -98,7 +98,6 @@ test('each problem has a sentence, its facts, and the object or process that can
       components: the.threeControlPlanes([...schedulers, 'api-load-balancer']),
     }),
     'a workload and a single pod crash': rows(crashes),
-    'the same during a drill': the.stateWith(crashes, { lesson: { place: '', title: '', hidesCauses: true } }),
     'the same status without a verdict': rows({ ...crashes, problems: [] }),
   };
   const story = new Story();

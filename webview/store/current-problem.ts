@@ -6,14 +6,11 @@ import { cardOf, noteOf } from './application.ts';
 import { noticesOf } from '../stories/notices/notices.ts';
 import { isMachinery } from './tabs.ts';
 import type { ViewState } from './view-state.ts';
-import { hidesExplanations } from './hidden-explanations.ts';
 import { isOpen } from './levels.ts';
 
-/**
- * During a drill the learner must find the problems. A rejected request is news of the answer, and of neither picture.
- */
+/** A rejected request is news of the answer, and of neither picture. */
 export function troubledTabs(view: ViewState): readonly Tab[] {
-  const problems = hidesExplanations(view) ? [] : noticesOf(view).filter(({ isRefusal }) => isRefusal !== true);
+  const problems = noticesOf(view).filter(({ isRefusal }) => isRefusal !== true);
   return [...new Set(problems.map(({ object }): Tab => (isMachinery(object) ? 'cluster' : 'application')))];
 }
 
@@ -29,7 +26,6 @@ export interface Trouble {
 
 /** Where the problems of the answer are in the picture, in their order. */
 export function troublesOf(view: ViewState, diagram: Diagram): readonly Trouble[] {
-  if (hidesExplanations(view)) return [];
   const starts = new Map(diagram.lines.map(({ key, from }) => [key, from]));
   const ofNote = ({ key, card, object, line, namespace }: Diagram['problems'][number]) => ({
     note: key,

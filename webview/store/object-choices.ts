@@ -11,6 +11,7 @@ import type { PodRow } from '../../lab-cluster/index.ts';
 import { repairChoices } from './fault-choices.ts';
 import { nameOf } from './format.ts';
 import { podLook, podObject } from './pods.ts';
+import { allowedActions } from './secrecy.ts';
 import type { ObjectChoice, UserActions } from './user-actions.ts';
 import type { ViewData } from './view-data.ts';
 
@@ -26,13 +27,8 @@ const MAX_LEADING = 3;
 
 export function objectChoices(view: ViewData, object: string, actions: UserActions): readonly ActionChoice[] {
   const [plural = ''] = object.split('/');
-  const hidesCauses = view.lesson?.hidesCauses === true;
-  const { usual, rare } = objectActionsIn({
-    plural,
-    state: stateOf(view, object),
-    hasPorts: view.hasPorts,
-    hidesCauses,
-  });
+  const all = objectActionsIn({ plural, state: stateOf(view, object), hasPorts: view.hasPorts });
+  const [usual, rare] = [allowedActions(view, all.usual), allowedActions(view, all.rare)];
   const choiceOf = ({ label, command }: ObjectAction): ActionChoice => ({
     label,
     command,

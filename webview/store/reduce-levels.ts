@@ -95,7 +95,6 @@ export function withoutStaleWayToFilm(state: ViewState): ViewState {
 }
 
 function withBox(state: ViewState, address: BoxAddress): ViewState {
-  if (state.lesson?.hidesCauses === true) return state;
   const before = levelOf(state, 'box');
   return withLevel(state, {
     kind: 'box',
@@ -134,14 +133,11 @@ export function withPreview(state: ViewState, preview: Preview | undefined): Vie
   return withSubject(withLevel(state, { kind: 'preview', preview }), subject);
 }
 
-/**
- * A task opens its box once, so the user can close it. The next task shows its own picture, and a drill has no boxes.
- */
+/** A task opens its box once, so the user can close it. The next task shows its own picture. */
 export function withLessonBox(before: ViewState, strip: LessonStrip | undefined): ViewState {
   const isOfOtherTask = levelOf(before, 'trial')?.task !== strip?.title;
   const state = isOfOtherTask ? withLevels(before, without(before.levels, 'trial')) : before;
   const { lesson, levels } = state;
-  if (strip?.hidesCauses === true) return withLevels(state, without(levels, 'box', 'whatIf', 'trial'));
   const isSameBox = JSON.stringify(strip?.box) === JSON.stringify(lesson?.box);
   if (isSameBox && (lesson === undefined || strip?.title === lesson.title)) return state;
   if (strip?.box === undefined || isOpen(state, 'film')) return withLevels(state, without(levels, 'box', 'whatIf'));

@@ -13,6 +13,7 @@ import {
   type LevelAction,
   levelsAfterCluster,
   reduceLevels,
+  withLevels,
   withoutOutdated,
   withoutStaleWayToFilm,
 } from './reduce-levels.ts';
@@ -29,6 +30,7 @@ import {
   withStep,
   withSubject,
 } from './reduce-subject.ts';
+import { allowedLevels } from './secrecy.ts';
 import { type ScreenMemory, withMemory } from './screen-memory.ts';
 import { mayReplayVisit, needsDiagram, withChosenTab, withLesson } from './tabs.ts';
 import { topicOf } from './topic.ts';
@@ -140,7 +142,8 @@ const reducers: Reducers = {
 
 export function reduce(state: ViewState, action: Action): ViewState {
   const reducer = reducers[action.do] as (state: ViewState, action: Action) => ViewState;
-  const changed = withoutStaleWayToFilm(reducer(state, action));
+  const wished = reducer(state, action);
+  const changed = withoutStaleWayToFilm(withLevels(wished, allowedLevels(wished)));
   const next = endsExplanation(state, changed) ? { ...changed, isExplained: false } : changed;
   // An old diagram must not appear when the user returns to its tab.
   const isCurrent = !isOpen(next, 'preview') && needsDiagram(next) === needsDiagram(state);

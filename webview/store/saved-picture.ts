@@ -22,12 +22,10 @@ export async function savedPicture(
   host: HostLink,
   loadPainter: () => Promise<BoxPainter>,
 ): Promise<readonly SavedPicture[]> {
-  const { goal, drawing, lesson } = view;
+  const { goal, drawing } = view;
   const preview = previewOf(view);
   if (preview === undefined && view.lab?.phase !== 'running')
     throw new Error('There is no picture to save. Start a cluster, or preview a file.');
-  if (lesson?.hidesCauses === true)
-    throw new Error('A saved picture shows the causes. You can save it when the drill has ended.');
   const opened = levelOf(view, 'box');
   const comparison = shownComparison(view);
   if (comparison !== undefined) return [{ kind: 'inside', svg: (await loadPainter()).whatIfFile(comparison) }];

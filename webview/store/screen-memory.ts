@@ -57,7 +57,7 @@ export function memoryOf(state: ViewState): ScreenMemory {
 }
 
 function taskOf({ lesson }: ViewState): string {
-  return lesson === undefined ? '' : JSON.stringify([lesson.title, lesson.hidesCauses]);
+  return lesson?.title ?? '';
 }
 
 /** The extension says whether these are open, and what they show. */

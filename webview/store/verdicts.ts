@@ -1,19 +1,11 @@
-// What the view shows of problems and of assumptions. A drill hides the problems, because the learner must find them.
+// What the view shows of problems and of assumptions.
 import type { AssumptionRow, ProblemRow } from '../../lab-cluster/index.ts';
 import { countedProblems } from '../../lab-cluster/pictures/counted-problems.ts';
 import type { Caption } from './caption.ts';
 import { sentence } from './format.ts';
 import type { Picture } from './picture.ts';
-import type { ViewData } from './view-data.ts';
-import { hidesExplanations } from './hidden-explanations.ts';
-
-type Shown = Pick<ViewData, 'picture' | 'lesson'>;
 
 /** The problems that have lasted, one for each cause. */
-export function shownProblems({ picture, lesson }: Shown): readonly ProblemRow[] {
-  return hidesExplanations({ lesson }) ? [] : lastingProblems(picture);
-}
-
 export function lastingProblems({ problems = [] }: Picture): readonly ProblemRow[] {
   return countedProblems(problems);
 }

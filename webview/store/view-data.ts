@@ -8,7 +8,6 @@ import { firstTabs, type Tabs } from './tabs.ts';
 import { emptyPicture, type Picture } from './picture.ts';
 import type { Flow } from '../../lab-cluster/pictures/flow-types.ts';
 import type { Trial } from './opened-box.ts';
-import { hidesExplanations } from './hidden-explanations.ts';
 import type { Level } from './levels.ts';
 
 export interface Timeline {
@@ -186,7 +185,7 @@ export function nowOf({ lab, picture, cursor }: Pick<ViewData, 'lab' | 'picture'
   return cursor.at === 'past' ? picture.timeUs : Math.max(picture.timeUs, lab?.timeUs ?? 0);
 }
 
-/** What lies ahead, the earliest first. It would give away the cause of a drill, or the answer to a question. */
+/** What lies ahead, the earliest first. */
 export function dueOf(view: ViewData): readonly DueRow[] {
-  return hidesExplanations(view) ? [] : (view.picture.due ?? []).filter(({ atUs }) => atUs > nowOf(view));
+  return (view.picture.due ?? []).filter(({ atUs }) => atUs > nowOf(view));
 }

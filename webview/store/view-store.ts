@@ -1,8 +1,10 @@
 // Holds the state of the view, and calls listeners when it has changed.
 import { type Action, reduce } from './reduce.ts';
+import { shownState } from './secrecy.ts';
 import { initialState, type ViewState } from './view-state.ts';
 
 export interface ViewStore {
+  /** It has nothing that a drill or an open question hides. Only the reducers see the whole state. */
   readonly state: ViewState;
   dispatch(action: Action): void;
   /** Calls `listener` after each change, until the returned function is called. */
@@ -11,10 +13,11 @@ export interface ViewStore {
 
 export function createViewStore(): ViewStore {
   let state = initialState;
+  let shown = state;
   const listeners = new Set<() => void>();
   return {
     get state() {
-      return state;
+      return shown;
     },
     dispatch(action) {
       const next = reduce(state, action);
@@ -22,6 +25,7 @@ export function createViewStore(): ViewStore {
         return;
       }
       state = next;
+      shown = shownState(next);
       for (const listener of listeners) {
         listener();
       }

@@ -1,11 +1,10 @@
 // Offers What if on the card of an object whose problem the judge can repair with an edit.
 import type { Caption, Offer } from '../store/caption.ts';
-import { hidesExplanations } from '../store/hidden-explanations.ts';
 import type { ViewData } from '../store/view-data.ts';
 
 export function withWhatIf({ goal, lesson, picture }: ViewData, object: string, caption: Caption): Caption {
   const hasEdit = picture.problems?.some((row) => row.object === object && row.hasEdit === true) === true;
-  if (!hasEdit || goal.at !== 'live' || hidesExplanations({ lesson })) return caption;
+  if (!hasEdit || goal.at !== 'live') return caption;
   const offer: Offer = {
     label: 'What if?',
     tooltip: 'Try a repair on a copy of your cluster',

@@ -4,7 +4,7 @@ import { overview, pastPart } from '../explanation/overview-part.ts';
 import { type Cell, type Offer, plainCaption } from '../store/caption.ts';
 import type { ViewData } from '../store/view-data.ts';
 import { plural, span } from '../store/format.ts';
-import { shownProblems, problemText } from '../store/verdicts.ts';
+import { lastingProblems, problemText } from '../store/verdicts.ts';
 import { defineScene } from './subject-kind.ts';
 import { overviewText } from '../store/attention.ts';
 
@@ -31,7 +31,7 @@ export const clusterPast = defineScene<ClusterPastSubject>({
 
 function textOf(timeUs: Micros, view: ViewData): string {
   const { lab, picture } = view;
-  const links = shownProblems(view);
+  const links = lastingProblems(view.picture);
   const broken = links[0] === undefined ? '' : ` It had ${plural(links.length, 'problem')}. ${problemText(links[0])}`;
   const ago = span(Math.max(0, (lab?.timeUs ?? 0) - timeUs));
   return `This is the cluster as it was ${ago} ago, at revision **${picture.revision}**.${broken}`;

@@ -21,7 +21,7 @@ const ROWS =
 
 test.each(ROWS.split(' '))('a row of %s has the actions of the list, in its order and with its names', (row) => {
   const [plural, state] = row.split('_') as [string, ObjectState?];
-  const { usual, rare } = objectActionsIn({ plural, state, hasPorts: true, hidesCauses: false });
+  const { usual, rare } = objectActionsIn({ plural, state, hasPorts: true });
   expect(labelsIn(contributes.menus['view/item/context'], `object.${row}`)).toEqual(usual.map(({ label }) => label));
   expect(labelsIn(contributes.menus['kubelab.moreActions'], `object.${row}`)).toEqual(rare.map(({ label }) => label));
 });

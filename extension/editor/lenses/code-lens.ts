@@ -25,6 +25,7 @@ import { LineMarks } from './line-marks.ts';
 import { LensRequests } from './lens-requests.ts';
 import { type Action, createAction, lensesOfRow, MORE_COMMAND, type Row } from './lens-row.ts';
 import { applyAction, objectRow, type Presence, withPods } from './object-row.ts';
+import { shownRow } from './shown-row.ts';
 import { adoptNamesakes, followAppliedFiles } from '../../project/applied-files.ts';
 
 /**
@@ -183,15 +184,12 @@ class LensProvider implements vscode.CodeLensProvider {
   ): vscode.CodeLens[] {
     const { uri } = document;
     const showsPast = this.#app.clusterView.shown.isPast;
-    const hidesCauses = this.#app.secrecy.hidesExplanations;
-    const hidesEffects = hidesCauses || this.#app.lab.hasExam;
     const trafficTo = this.#trafficTo;
     const context = {
       uri,
       trafficTo,
       showsPast,
-      hidesCauses,
-      hidesEffects,
+      hidesCauses: this.#app.verdicts.hidesCauses,
       canOpenPorts: host.hasPorts && vscode.workspace.isTrusted,
     };
     // Each use reads the settings.
@@ -218,7 +216,7 @@ class LensProvider implements vscode.CodeLensProvider {
       (outline, index) => [document.positionAt(outline.start).line, rowOf(outline, forecasts[index])] as const,
     );
     return [...new Map([[0, emptyRow], ...own])].flatMap(([line, row]) =>
-      lensesAt(line, lensesOfRow(line === 0 ? { ...row, ...ofFile } : row)),
+      lensesAt(line, lensesOfRow(shownRow(this.#app, line === 0 ? { ...row, ...ofFile } : row))),
     );
   }
 

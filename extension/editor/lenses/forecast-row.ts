@@ -39,8 +39,6 @@ export interface ForecastContext {
   readonly diff: Action;
   /** Absent where What if cannot try the text. */
   readonly whatIf?: Action | undefined;
-  /** In an exam or a drill, the learner must know the effect. */
-  readonly hidesEffects: boolean;
   readonly hasOtherValues?: boolean;
 }
 
@@ -52,13 +50,13 @@ export function rowWithForecast(row: Row, forecast: ApplyForecast | undefined, c
   const { objects, failure } = forecast;
   if (failure !== undefined)
     return state?.command !== undefined && !UNSETTLED.has(state.mark)
-      ? { ...row, state: { ...UNREADABLE, tooltip: context.hidesEffects ? '' : failure } }
+      ? { ...row, state: { ...UNREADABLE, failure } }
       : row;
   const has = (relation: Relation): boolean => objects.some((each) => each.relation === relation);
-  const announced = context.hidesEffects ? row : withEffects(row, forecast);
+  const announced = withEffects(row, forecast);
   const found = DIFFERENCES.find(([relation]) => has(relation))?.[1] ?? (has('absent') && isGreen ? EDITED : undefined);
   const isAccepted = objects.every(({ rejection, hasStandIns }) => rejection === undefined && !hasStandIns);
-  const whatIf = isAccepted && !context.hidesEffects ? context.whatIf : undefined;
+  const whatIf = isAccepted ? context.whatIf : undefined;
   if (found !== undefined)
     return withWhatIf(
       withDifference(announced, context.hasOtherValues === true ? OTHER_VALUES : found, context.diff),
@@ -85,8 +83,7 @@ function withEffects(row: Row, { objects }: ApplyForecast): Row {
   const { endings, lines } = announcementOf(objects);
   // "not in the cluster" already says what the first Apply does.
   const isNew = objects.every(({ relation, rejection }) => relation === 'absent' && rejection === undefined);
-  const apply = row.apply && { ...row.apply, tooltip: [...lines, row.apply.tooltip].join('\n') };
-  return { ...row, apply, endings: isNew ? [] : endings };
+  return { ...row, effects: lines, endings: isNew ? [] : endings };
 }
 
 /** A failure in the cluster stays visible, because the edit may be its repair. */

@@ -50,6 +50,8 @@ export interface State extends Partial<Omit<vscode.Command, 'title'>> {
   readonly text: string;
   /** A part of the text, for a crowded row. It leaves out a detail, and has no words of its own. */
   readonly gist?: string;
+  /** Why Apply would fail. It takes the place of the tooltip. */
+  readonly failure?: string | undefined;
 }
 
 export interface Row {
@@ -60,9 +62,11 @@ export interface Row {
   readonly apply: Action | undefined;
   /** The effect of Apply, which follows its title. Each further text leaves out a detail. */
   readonly endings?: readonly string[];
+  /** The same in sentences, which begin its tooltip. */
+  readonly effects?: readonly string[];
   readonly state: State | undefined;
   /** What if?, for a text that differs from its object in the cluster. */
-  readonly trial?: Action;
+  readonly trial?: Action | undefined;
   readonly suggested: Action | undefined;
   /** Open My App and Send Request, which stand before the menu. */
   readonly requests?: readonly Action[];
@@ -89,8 +93,15 @@ export function lensesOfRow(row: Row): readonly vscode.Command[] {
   }
 }
 
+/** The row no longer says what Apply would do, and doesn't offer to try it. */
+export function withoutEffects({ state, trial, menu, ...row }: Row): Row {
+  const others = menu.filter((action) => action !== trial);
+  return { ...row, endings: [], effects: [], state: state && { ...state, failure: undefined }, menu: others };
+}
+
 function lensesWith(row: Row, has: (detail: (typeof DETAILS)[number]) => boolean): readonly vscode.Command[] {
-  const { subject, applyFile, apply, endings = [], state, trial, suggested, requests = [], last } = row;
+  const { subject, applyFile, endings = [], effects = [], state, trial, suggested, requests = [], last } = row;
+  const apply = row.apply && { ...row.apply, tooltip: [...effects, row.apply.tooltip].join('\n') };
   const ending = endings.at(has('effect') ? 0 : -1) ?? '';
   const isApplyInMenu = applyFile !== undefined && ending === '' && !has('second Apply');
   const first = [applyFile, isApplyInMenu ? undefined : apply]
@@ -116,11 +127,11 @@ function lensesWith(row: Row, has: (detail: (typeof DETAILS)[number]) => boolean
 }
 
 function stateLens(
-  { mark, text, gist = text, isProblem: _isProblem, ...link }: State,
+  { mark, text, gist = text, failure, isProblem: _isProblem, ...link }: State,
   isWhole: boolean,
 ): vscode.Command {
   const shown = isWhole ? text : gist;
-  const tooltip = [shown === text ? [] : text, link.tooltip ?? []].flat().join('\n');
+  const tooltip = [shown === text ? [] : text, failure ?? link.tooltip ?? []].flat().join('\n');
   return { command: '', ...link, title: MARKS[mark] + GAP + plain(shown), tooltip };
 }
 

@@ -8,9 +8,12 @@ import { expectCaseFile } from '../../../lab-cluster/testing/fixtures/case-file.
 import { fromYaml } from '../../../lab-cluster/testing/fixtures/from-yaml.ts';
 import { readObjectLine } from '../../../lab-cluster/testing/fixtures/object-line.ts';
 import { type NamedFacts, variantFacts } from '../../../lab-cluster/testing/fixtures/variant-facts.ts';
+import { Secrecy } from '../../activity/secrecy.ts';
+import type { App } from '../../app.ts';
 import { announcementOf } from './effect-words.ts';
-import { createAction, lensesOfRow, type State } from './lens-row.ts';
+import { createAction, lensesOfRow, type State, withoutEffects } from './lens-row.ts';
 import { objectRow, type Presence, type RowContext } from './object-row.ts';
+import { shownRow } from './shown-row.ts';
 
 type Stored = Exclude<Presence, string>;
 
@@ -21,12 +24,11 @@ interface Case extends Partial<RowContext> {
   /** Null while the cluster has not answered. */
   readonly forecasts?: readonly Partial<Forecast>[] | null;
   readonly failure?: string;
+  readonly hidesEffects?: boolean;
 }
 
 const OUTLINE = fromYaml<ManifestOutline>('start: 0, name: web, items: 0, note: "", isTemplate: false');
-const CONTEXT = fromYaml<RowContext>(
-  'uri: web.yaml, showsPast: false, hidesCauses: false, hidesEffects: false, canOpenPorts: false',
-);
+const CONTEXT = fromYaml<RowContext>('uri: web.yaml, showsPast: false, hidesCauses: false, canOpenPorts: false');
 const SAME = fromYaml<Forecast>(
   'names: {kind: Deployment, name: web}, relation: same, effects: [], webhooks: [], outdatedPods: 0',
 );
@@ -34,16 +36,24 @@ const SAME = fromYaml<Forecast>(
 const completed = (forecasts: readonly Partial<Forecast>[]): readonly Forecast[] =>
   forecasts.map((each) => ({ ...SAME, ...each }));
 
+function windowThat({ hidesCauses }: Partial<RowContext>): App {
+  const secrecy = new Secrecy();
+  secrecy.hide(hidesCauses === true ? 'causes' : 'nothing');
+  const commands = ['why', 'lookInside', 'rehearse'].map((name) => ({ id: `kubelab.${name}`, reveals: 'causes' }));
+  return { secrecy, commands, lab: { hasExam: false } } as unknown as App;
+}
+
 /** A line has the object, and then the fields of `Case`. */
 function rowFacts(line: string): NamedFacts {
   const [written = '', fields = ''] = line.split(' | ');
   const { first: object } = readObjectLine(written);
-  const { outline, presence, stored, forecasts = [{}], failure, ...context } = fromYaml<Case>(fields);
+  const { outline, presence, stored, forecasts = [{}], failure, hidesEffects, ...context } = fromYaml<Case>(fields);
   const ref = { plural: `${object.kind.toLowerCase().replace(/s$/, 'se')}s`, namespace: 'default', name: 'web' };
   const found = presence ?? { ref, object, problem: undefined, assumption: undefined, ...stored };
   const forecast =
     forecasts === null ? undefined : { objects: completed(forecasts), ...(failure !== undefined && { failure }) };
-  const row = objectRow({ ...OUTLINE, kind: object.kind, ...outline }, found, { ...CONTEXT, ...context }, forecast);
+  const whole = objectRow({ ...OUTLINE, kind: object.kind, ...outline }, found, { ...CONTEXT, ...context }, forecast);
+  const row = hidesEffects === true ? withoutEffects(whole) : shownRow(windowThat(context), whole);
   const lenses = lensesOfRow(row);
   expect(row.state?.text ?? '').toContain(row.state?.gist?.replace(/ now$/, '') ?? '');
   const [target] = (row.state?.arguments ?? []) as readonly Partial<Stored['ref']>[];

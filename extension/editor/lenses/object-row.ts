@@ -58,7 +58,6 @@ export interface RowContext {
   readonly uri: vscode.Uri;
   readonly showsPast: boolean;
   readonly hidesCauses: boolean;
-  readonly hidesEffects: boolean;
   readonly canOpenPorts: boolean;
   readonly trafficTo?: readonly string[] | undefined;
 }
@@ -69,14 +68,14 @@ export function objectRow(
   context: RowContext,
   forecast?: ApplyForecast,
 ): Row {
-  const { uri, hidesCauses } = context;
+  const { uri } = context;
   const target: LensTarget = { uri: uri.toString(), start: outline.start };
   const stored = typeof presence === 'string' ? undefined : presence;
   const subject = `${outline.kind} ${outline.name}`.trim();
   const why = stored?.problem && whyAction(stored.ref, stored.problem);
   const note = outline.note === '' ? undefined : createAction('info', 'Simplified', 'showCoverage', outline.note);
   const diff = createAction('diff', 'Diff', 'diffDocument', 'Show what Apply would change (kubectl diff)', target);
-  const rehearse = isRehearsable(outline) && !hidesCauses ? rehearseAction(uri) : undefined;
+  const rehearse = isRehearsable(outline) ? rehearseAction(uri) : undefined;
   const actions = stored === undefined ? [] : storedActions(stored, context, target);
   const among = (...names: readonly ActionCommand[]) =>
     actions.filter(({ command }) => names.some((name) => command === `kubelab.${name}`));
@@ -124,7 +123,7 @@ export function objectRow(
     'Try this file on a copy of the cluster, before you apply it',
     uri,
   );
-  return rowWithForecast(row, forecast, { diff, whatIf, hidesEffects: context.hidesEffects });
+  return rowWithForecast(row, forecast, { diff, whatIf });
 }
 
 export function applyAction({ kind, name, items, start }: ManifestOutline, uri: vscode.Uri): Action {
@@ -147,14 +146,13 @@ function isRehearsable({ kind, isTemplate }: ManifestOutline): boolean {
 
 function storedActions(
   { ref, object, problem }: Stored,
-  { canOpenPorts, hidesCauses, trafficTo }: RowContext,
+  { canOpenPorts, trafficTo }: RowContext,
   manifest: LensTarget,
 ): readonly Action[] {
   const { usual, rare } = objectActionsIn({
     plural: ref.plural,
     state: actionStateOf(ref, object, trafficTo),
     hasPorts: canOpenPorts,
-    hidesCauses,
   });
   const actionOf = ({ icon, label, command, hint }: ObjectAction): Action => ({
     ...createAction(icon, label, command, hint, ref),

@@ -16,7 +16,7 @@ interface DefinedAction<Command extends string> {
   readonly rare?: Resources;
   readonly only?: ObjectState;
   readonly unless?: ObjectState;
-  /** `ports`: real ports of the computer. `causes`: no drill runs. */
+  /** `ports`: real ports of the computer. `causes`: nothing hides them. The editor and the view check that. */
   readonly needs?: 'ports' | 'causes';
 }
 
@@ -28,7 +28,6 @@ export interface ActionSituation {
   readonly plural: string;
   readonly state: ObjectState | undefined;
   readonly hasPorts: boolean;
-  readonly hidesCauses: boolean;
 }
 
 /** The label of the entry that opens the rare actions. */
@@ -158,12 +157,10 @@ export function objectActionsIn({
   plural,
   state,
   hasPorts,
-  hidesCauses,
 }: ActionSituation): Record<'usual' | 'rare', readonly ObjectAction[]> {
   const isAmong = (resources: Resources = []): boolean =>
     'except' in resources ? !resources.except.includes(plural) : resources.includes(plural);
-  const available = { ports: hasPorts, causes: !hidesCauses };
-  const possible = OBJECT_ACTIONS.filter(({ needs }) => needs === undefined || available[needs])
+  const possible = OBJECT_ACTIONS.filter(({ needs }) => needs !== 'ports' || hasPorts)
     .filter(({ only }) => only === undefined || only === state)
     .filter(({ unless }) => unless === undefined || unless !== state);
   return {

@@ -16,7 +16,6 @@ import { drawingMeasure } from '../../theme/measure.ts';
 import { addStyles } from '../../theme/styles.ts';
 import {
   explanationOf,
-  hiddenStory,
   replayClock,
   replayCrumbs,
   type ScreenContext,
@@ -42,31 +41,13 @@ export class RequestScreens {
   screenOf(context: ScreenContext, request: ShownRequest): Screen {
     const { view, size } = context;
     const { flow, path, step } = request;
-    const common = { clock: replayClock(step.atUs, view.lab), transport: transportOf(context) };
-    if (view.lesson?.hidesCauses === true) {
-      const picture = this.#picture(
-        context,
-        request,
-        paintClientOnly(path, { ...size, measure: drawingMeasure() }),
-        [],
-      );
-      const story = hiddenStory(view);
-      return {
-        ...common,
-        trail: replayCrumbs(context),
-        picture,
-        story,
-        explanation: undefined,
-        track: { kind: 'history' },
-        menu: [],
-      };
-    }
     const sequence = sequenceLevel(context);
     const painted = () => this.#paint(path, request.place, drawingMeasure(), size.width, size.height, view.playing);
     const title = path.failure === undefined ? 'How the request was answered' : 'Why the request failed';
     const isSelection = selectionOf(view) !== undefined;
     return {
-      ...common,
+      clock: replayClock(step.atUs, view.lab),
+      transport: transportOf(context),
       trail: [...replayCrumbs(context), ...sequence.crumbs],
       picture: sequence.isShown
         ? sequenceDiagram(view, step.number, size)
@@ -78,6 +59,13 @@ export class RequestScreens {
       track: { kind: 'steps', flow, current: step.number },
       menu: sequence.menu,
     };
+  }
+
+  /** What the client has sent and got, without the path between. */
+  clientOnly(context: ScreenContext, request: ShownRequest): Pick<Screen, 'picture' | 'clock'> {
+    const painted = paintClientOnly(request.path, { ...context.size, measure: drawingMeasure() });
+    const clock = replayClock(request.step.atUs, context.view.lab);
+    return { picture: this.#picture(context, request, painted, []), clock };
   }
 
   #story({ view, conductor }: ScreenContext, { flow, path, step }: ShownRequest): Story {

@@ -5,27 +5,29 @@ import { blamedField } from '../../../lab-cluster/pictures/counted-problems.ts';
 import { faultyField } from '../../protocol.ts';
 import { noteOf, shownApplication } from '../../store/application.ts';
 import { nameOf, plural, sentence } from '../../store/format.ts';
-import { loopObject } from '../../store/loops.ts';
 import type { Picture } from '../../store/picture.ts';
 import { podObject } from '../../store/pods.ts';
-import { noteText, problemText, shownProblems } from '../../store/verdicts.ts';
+import { hidesExplanations } from '../../store/secrecy.ts';
+import { noteText, problemText, lastingProblems } from '../../store/verdicts.ts';
 import type { ViewData } from '../../store/view-data.ts';
 import { etcdNotices, machineryNotices } from './machinery.ts';
 import { blankNotice, type Notice } from './notice.ts';
 import { refusals } from './refusal.ts';
 
 export function noticesOf(state: ViewData): readonly Notice[] {
+  // The picture always has the states of the processes, and a notice would point at the one that is down.
+  if (hidesExplanations(state)) return [];
   const { picture } = state;
-  const hidesCauses = state.lesson?.hidesCauses === true;
+  const problems = lastingProblems(picture);
   const faults = (picture.faults ?? []).toReversed();
-  const machinery = machineryNotices({ ...picture, problems: shownProblems(state) });
+  const machinery = machineryNotices({ ...picture, problems });
   const effects = shownApplication(state)?.diagram.problems.flatMap((note) => note.effects ?? []) ?? [];
   const told = new Set([...effects, ...machinery.map(({ object }) => object)]);
   const isTold = ({ object, cause }: ProblemRow): boolean =>
     told.has(object) ||
     (machinery.length > 0 && (cause?.name === 'component-down' || cause?.name === 'node-unavailable'));
   const ofRows = (rows: readonly ProblemRow[]) => rows.map((row) => verdictNotice(row, picture));
-  const toldRows = shownProblems(state).filter(isTold);
+  const toldRows = problems.filter(isTold);
   const ofFaults = faults.map((fault) =>
     faultNotice(
       fault,
@@ -39,9 +41,9 @@ export function noticesOf(state: ViewData): readonly Notice[] {
     ...etcdNotices(picture),
     ...(isFaultNewest ? ofFaults : []),
     ...machinery.filter((problem) => !faults.some((fault) => isEffectOf(fault, problem, picture))),
-    ...(hidesCauses ? symptoms(picture) : ofRows(shownProblems(state).filter((row) => !isTold(row)))),
+    ...ofRows(problems.filter((row) => !isTold(row))),
   ];
-  const notes = hidesCauses ? [] : otherNotes(state, [...known, ...ofRows(toldRows)]);
+  const notes = otherNotes(state, [...known, ...ofRows(toldRows)]);
   const notices = [...known, ...notes, ...(isFaultNewest ? [] : ofFaults)];
   // Each root cause has one notice that counts. That of a node, a fault or a cross can stand for it.
   for (const row of toldRows) {
@@ -139,21 +141,4 @@ function verdictNotice(row: ProblemRow, { pods }: Picture): Notice {
   // A ready pod whose calls fail is no exception among the others.
   const text = ready === 0 || pod.ready ? problem : `${problem} It still has ${plural(ready, 'ready pod')}.`;
   return { ...notice, object: podObject(pod), text, advice: repair, saw: note.log ?? `Pod status ${pod.status}` };
-}
-
-/** A drill shows only the status that kubectl prints. A workload stands for its pods. */
-function symptoms({ loops, pods }: Picture): readonly Notice[] {
-  const owners = new Set(loops.map(loopObject));
-  return [...loops, ...[...pods.values()].filter(({ workload }) => !owners.has(workload))]
-    .filter(({ health }) => health === 'broken')
-    .map((row) => {
-      const object = 'uid' in row ? podObject(row) : loopObject(row);
-      return {
-        ...blankNotice,
-        object,
-        manifest: object,
-        isCounted: true,
-        text: `**${row.name}** has the status ${row.healthReason}.`,
-      };
-    });
 }
