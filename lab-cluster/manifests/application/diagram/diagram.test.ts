@@ -211,7 +211,7 @@ test('a custom object has a line to what it owns, and many bare pods share a car
   ]);
 });
 
-test('a port that an unknown image does not declare is a doubt on its card, but not in a drill', () => {
+test('a port that an unknown image does not declare is a doubt on its card', () => {
   const image = 'image: "example/web:1", ports: [{containerPort: 3000}]';
   const probed = workload('api', `${image}, readinessProbe: {tcpSocket: {port: 3001}}`);
   const yaml = [probed, workload('web', image), service('web', '{port: 80, targetPort: 8080}')].join('\n---\n');
