@@ -10,9 +10,14 @@ export class TriedFiles implements vscode.Disposable {
 
   constructor(state: SharedState) {
     this.#state = state;
-    this.#subscription = vscode.workspace.onDidChangeTextDocument(({ document }) => {
+    const note = (document: vscode.TextDocument): void => {
       if (this.#isFollowed(String(document.uri))) this.follow(document);
-    });
+    };
+    this.#subscription = vscode.Disposable.from(
+      vscode.workspace.onDidChangeTextDocument(({ document }) => note(document)),
+      // Another program may have changed the file while it was closed.
+      vscode.workspace.onDidOpenTextDocument(note),
+    );
   }
 
   follow(document: vscode.TextDocument): void {

@@ -2,6 +2,7 @@
 import type { boxFile } from '../../lab-cluster/pictures/inside/box-file.ts';
 import type { SavedPicture } from '../protocol.ts';
 import { shownApplication } from './application.ts';
+import { editedFile } from './basis.ts';
 import { foldedNamespaces } from './drawing-choices.ts';
 import type { HostLink } from './host-link.ts';
 import { shownTab } from './tabs.ts';
@@ -27,6 +28,9 @@ export async function savedPicture(
   if (preview === undefined && view.lab?.phase !== 'running')
     throw new Error('There is no picture to save. Start a cluster, or preview a file.');
   const opened = levelOf(view, 'box');
+  const trial = levelOf(view, 'trial');
+  if (trial !== undefined && editedFile(trial.question, view.triedFiles) !== undefined)
+    throw new Error('This What if is out of date. Try it again, and then save its picture.');
   const comparison = shownComparison(view);
   if (comparison !== undefined) return [{ kind: 'inside', svg: (await loadPainter()).whatIfFile(comparison) }];
   if (opened?.box !== undefined && opened.isMissing)

@@ -25,8 +25,8 @@ export function saveRecords(kernel: Kernel, pods: readonly Pod[]): Readonly<Reco
 }
 
 /**
- * A record can hold words of a container's files, which no screen shows because they may be secret. So a state for
- * other people keeps only the containers that have none. For the others, the judge says that the records are lost.
+ * A record can hold words of a container's files, which no screen shows because they may be secret. So the state in
+ * a link keeps only the containers that have none. For the others, the judge says that the records are lost.
  */
 export function withoutRecordedTexts(files: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const { [PROCESS_RECORDS]: text, ...others } = files;

@@ -3,6 +3,7 @@ import type { WebhookDetail } from '../../api/admissionregistration/webhook-deta
 import type { SpanEnd, SpanId } from '../../base/sim/sim.ts';
 import type { SpanRecord } from '../../base/sim/span-ring.ts';
 import { spanTexts } from '../../base/sim/span-texts.ts';
+import { isLeftSession } from '../../components/node/runtime/decisions.ts';
 import type { SpanRow } from './picture-types.ts';
 
 export interface TraceReader {
@@ -14,6 +15,11 @@ export interface TraceReader {
 export function storedRow(trace: TraceReader, id: SpanId): SpanRow | undefined {
   const record = trace.get(id);
   return record && spanRow(record);
+}
+
+/** A session that the user has left is no failure, whatever its exit code. */
+function shownCode(end: SpanEnd): number {
+  return isLeftSession(end) ? 0 : (end.code ?? 0);
 }
 
 /** It names each field: with a spread, V8 gives every row a shape of its own, which costs much time and memory. */
@@ -30,7 +36,7 @@ export function spanRow({ id, cause, kind, component, host, verb, object, startU
     startUs,
     endUs,
     revision: end.revision ?? 0,
-    code: end.code ?? 0,
+    code: shownCode(end),
     background: id % 2 === 1,
     did,
     saw,
@@ -72,7 +78,7 @@ export class LazyRow implements SpanRow {
     this.endUs = span.endUs;
     this.cause = cause;
     this.revision = end.revision ?? 0;
-    this.code = end.code ?? 0;
+    this.code = shownCode(end);
     this.background = span.id % 2 === 1;
     if (span.kind === 'webhook' && end.detail !== undefined) this.webhook = end.detail as WebhookDetail;
     this.#end = end;

@@ -1,5 +1,5 @@
 // What the container runtime reports about sandboxes, images, containers and sessions.
-import { defineDecision } from '../../../base/sim/decision.ts';
+import { type Decision, defineDecision } from '../../../base/sim/decision.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { ExitRecord } from '../pod-records.ts';
 
@@ -120,6 +120,12 @@ export const loginEnded = defineDecision<{ readonly command: string } & SessionE
   outcome: outcomeOfSession,
   words: ({ command, exitCode }) => ({ saw: `${command || 'The shell'} ended with exit code ${exitCode}` }),
 });
+
+/** The span keeps its exit code all the same, because that is part of the hash by which a replay is checked. */
+export function isLeftSession(decision: Partial<Decision>): boolean {
+  const end = commandEnded.factsOf(decision) ?? loginEnded.factsOf(decision);
+  return end !== undefined && 'exitCode' in end && end.isLeft === true;
+}
 
 export const connectionEnded = defineDecision<{ readonly port: number; readonly wasOpen: boolean }>({
   name: 'runtime.connection',

@@ -82,7 +82,7 @@ export function* serveLogin(
   const code = 'exitCode' in end ? end.exitCode : 126;
   const isLeft = 'exitCode' in end && hasUserLeft(code, { command: login.command || 'bash', tty: login.tty });
   const decision = loginEnded({ command: login.command, exitCode: code, ...(isLeft && { isLeft }) });
-  server.trace.end(span, { ...decision, code: isLeft ? 0 : code });
+  server.trace.end(span, { ...decision, code });
   session.send({ type: 'exit', status: statusOf({ exitCode: code }, command, '') });
   session.end();
 }

@@ -73,7 +73,7 @@ function* runCommand(daemon: Daemon, request: CommandRequest, exchange: SessionE
   const code = 'exitCode' in ended ? ended.exitCode : 126;
   const isLeft = 'exitCode' in ended && hasUserLeft(code, { command: command.join(' '), tty: request.tty });
   const decision = commandEnded({ command, ...ended, ...(isLeft && { isLeft }) });
-  sim.trace.end(span, { ...decision, uid: container.podUid, code: isLeft ? 0 : code });
+  sim.trace.end(span, { ...decision, uid: container.podUid, code });
   if (code !== 0) daemon.onCommandFailed?.(span, command);
   session.send({ type: 'exit', status: statusOf(ended, command, hexIdentifier(`exec ${container.id} ${span.span}`)) });
   session.end();
