@@ -168,7 +168,7 @@ export class ClusterView implements vscode.Disposable {
 
   /** A text names an object or a component. */
   showBox(box: BoxAddress | string): void {
-    this.#go({ type: 'showBox', box });
+    if (!this.#secrecy.hidesExplanations) this.#go({ type: 'showBox', box });
   }
 
   tryEdit(question: TrialQuestion): void {
