@@ -26,7 +26,7 @@ test.beforeEach(async ({ page, folder }) => {
 test('the Diff lens compares a change with the cluster before it is applied', async ({ vscode, page }) => {
   await typeOver(page, 'replicas', 'replicas: 4');
   const diff = page.locator('.diff-editor, .monaco-diff-editor').first();
-  await codeLens(page, /Apply:\sreplaces\s3\spods,\sadds\s1\spod/).waitFor();
+  await codeLens(page, /Apply:\sreplaces\s3\spods,\s…/).waitFor();
   await clickLens(page, 'edited');
   await diff.waitFor();
   await page.locator('.monaco-diff-editor .line-insert').first().waitFor();
