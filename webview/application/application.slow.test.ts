@@ -284,6 +284,15 @@ describe('a preview', () => {
     return view;
   }
 
+  test('leads to the live Application picture when it is applied, whichever tab was open', async () => {
+    const view = await open(shopScene(shop));
+    await click(button('Architecture'));
+    await view.editorState({ preview: preview('db') });
+    await click(button('Apply 4 objects'));
+    await view.editorState({ preview: undefined });
+    expect(texts('[role=tab][aria-selected=true]')).toEqual(['Application']);
+  });
+
   test('needs no cluster, follows the files, and stays while a cluster starts', async () => {
     const view = await openPreview(empty);
     const answers = [answer()];

@@ -61,6 +61,9 @@ test.each([
   ['since an edit', `${setPort(81)}; ${CURL}`, 80],
 ])('the card blames the Service, and not its caller, if it is wrong %s', (_, script, targetPort) => {
   const view = applicationView(shopAfter(script, targetPort));
+  const front = view.application?.diagram.cards.find(({ key }) => key === 'deployments/default/front')?.workload;
+  expect(front?.trouble).toBe('waiting');
+  expect(front?.pods.map(({ state }) => state)).not.toContain('failing');
   expect(captionOf(view).placeText).toBe('Problem 1 of 1');
   expect(captionOf(view).repair?.object).toBe('services/default/api');
 });

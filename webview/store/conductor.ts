@@ -248,8 +248,11 @@ export class Conductor implements UserActions {
       case 'applyAgain':
       case 'openRejected':
       case 'startCluster':
-      case 'applyPreview':
         return this.#host.extension[offer.do]();
+      case 'applyPreview':
+        // The live picture takes the place of the preview.
+        this.#store.dispatch({ do: 'tabBelow', tab: 'application' });
+        return this.#host.extension.applyPreview();
     }
   }
 

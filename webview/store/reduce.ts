@@ -72,6 +72,8 @@ type Move =
   | { readonly do: 'select'; readonly selection: Selection | undefined }
   /** The user's own choice. */
   | { readonly do: 'tab'; readonly tab: Tab | 'file' }
+  /** Chooses the tab that shows when the open levels have closed. */
+  | { readonly do: 'tabBelow'; readonly tab: Tab }
   /** Shows the Architecture picture until the subject is the live cluster again. */
   | { readonly do: 'visit' }
   /** Shows the screen that the previous page had when its tab was hidden. */
@@ -123,6 +125,7 @@ const reducers: Reducers = {
   live: (state) => withSubject(state, liveScene(state)),
   select: (state, { selection }) => withSelection({ ...givingWay(state, 'selection'), underCursor: '' }, selection),
   tab: (state, { tab }) => ({ ...givingWay(withoutPath(state), 'tab'), tabs: withChosenTab(state.tabs, tab) }),
+  tabBelow: (state, { tab }) => ({ ...state, tabs: { ...state.tabs, tab, isVisiting: false } }),
   visit: visiting,
   recall: (state, { memory, lab }) => withMemory(state, memory, lab),
   restore: (state, { part }) => withSubject({ ...state, ...part }, part.subject ?? state.subject),

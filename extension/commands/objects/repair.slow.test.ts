@@ -362,10 +362,16 @@ test('the undo of an edit in the terminal repairs a Service', () =>
     },
   ));
 
+const breakFile = (user: User) => user.replaces('nginx:1.27', 'nginx:1.277').then(() => user.runs('applyFile'));
+const breakCluster = (user: User) => user.types('kubectl set image deployment/web *=nginx:1.277');
+const repair = (user: User) => user.runs('repair', user.app.verdicts.problems[0]?.remedy);
+const rollBack = (user: User) => user.runs('undoRollout', { plural: 'deployments', namespace: 'default', name: 'web' });
+
 test.each([
-  ['the file', (user: User) => user.replaces('nginx:1.27', 'nginx:1.277').then(() => user.runs('applyFile')), true],
-  ['the terminal', (user: User) => user.types('kubectl set image deployment/web *=nginx:1.277'), false],
-])('a repair of a mistake in %s says whether the file still has it', (_, breaks, isNamed) =>
+  ['the repair of a mistake in the file', breakFile, repair, true],
+  ['the repair of a mistake in the terminal', breakCluster, repair, false],
+  ['a rollback to the revision that worked', breakFile, rollBack, true],
+])('%s says that it has worked, and whether the file still has the mistake', (_, breaks, repairs, isNamed) =>
   withUser({ files: { 'shop.yaml': deploymentText('web', 1, 'nginx:1.27') }, settings }, async (user) => {
     await user.opens('shop.yaml');
     await user.runs('applyFile');
@@ -373,7 +379,8 @@ test.each([
     await problems(user);
     await breaks(user);
     await problems(user);
-    await user.runs('repair', user.app.verdicts.problems[0]?.remedy);
+    await repairs(user);
+    expect(user.app.clusterView.state.current.repaired?.text).toBe('The mistake is repaired.');
     expect(user.transcript.includes('shop.yaml still has the mistake'), user.transcript).toBe(isNamed);
   }),
 );

@@ -34,7 +34,7 @@ export const repair = defineCommand({
     const api = apiForAction(app.api, mark);
     for (const step of remedy.steps) await carryOut(app, api, step);
     app.clusterView.showLive();
-    await announceRepairedMistake(app, remedy);
+    await announceRepairedMistake(app, remedy.steps);
     await app.rejections.continueAfter(remedy, mark);
   },
 });

@@ -1,5 +1,5 @@
 // After a repair in the cluster: tells the view, and says if a file still has the mistake.
-import type { Remedy, RemedyStep, RemedyTarget } from '../../../lab-cluster/base/text/remedy.ts';
+import type { RemedyStep, RemedyTarget } from '../../../lab-cluster/base/text/remedy.ts';
 import type { App } from '../../app.ts';
 import { showInformation } from '../../notifications.ts';
 import type { ManifestPlace } from '../../../lab-cluster/pictures/inside/box-types.ts';
@@ -11,7 +11,7 @@ interface RepairedField {
   readonly path: Path;
 }
 
-export async function announceRepairedMistake(app: App, { steps }: Remedy): Promise<void> {
+export async function announceRepairedMistake(app: App, steps: readonly RemedyStep[]): Promise<void> {
   const fields = steps.flatMap(repairedFields);
   const [action] = fields.length === 0 ? [] : await app.lab.call('episodes', { limit: 1 });
   if (action === undefined) return;

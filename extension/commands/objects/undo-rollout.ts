@@ -12,6 +12,7 @@ import { rollbackGoal } from '../../../lab-cluster/base/text/remedy.ts';
 import { showInformation } from '../../notifications.ts';
 import { defineCommand } from '../command.ts';
 import { placeOf } from './object-place.ts';
+import { announceRepairedMistake } from './repaired-mistake.ts';
 import { changeWorkload, rollingWorkloads, workloadTarget } from './workload-change.ts';
 import { templateChanges } from '../../kube/template-changes.ts';
 
@@ -53,6 +54,7 @@ export const undoRollout = defineCommand({
     const kubectl = { verb: 'rollout undo', flags: `--to-revision=${number}` };
     await changeWorkload(app, target, { kubectl, done: 'rolled back', patchType, patch });
     if (isDecided) void showInformation(`${ref.name} is rolling back to revision ${number} (${changesOf(revision)}).`);
+    if (number === working) await announceRepairedMistake(app, [{ do: 'roll-back', target: ref, revision: number }]);
   },
 });
 

@@ -69,8 +69,10 @@ test('the card of a request cuts no long button, and the tree says "now" once be
   await tab.type(
     `kubectl run ${name} --image=nginx --port=80 --expose; kubectl wait --for=condition=Ready pod --all; kubelab packet http://${name}s --from pod/${name}`,
   );
-  const label = tab.cluster.locator('.main-button .ellipsis', { hasText: `Send to ${name}` });
-  expect(await label.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+  const button = tab.cluster.locator('.main-button', { hasText: `Send to ${name}` });
+  expect(await button.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+  expect(await button.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
+  await expect(button).toBeInViewport({ ratio: 1 });
 
   await tab.cluster.getByRole('button', { name: 'To now', exact: true }).click();
   await tab.cluster.locator('.mark.action').first().click();

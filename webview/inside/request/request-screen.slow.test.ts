@@ -162,3 +162,16 @@ test('sets two values side by side only if they should be equal', async () => {
   await pass(50);
   expect([evidence(), texts('mark.wrong,mark.right')]).toEqual([['Service api: externalTrafficPolicy: Local'], []]);
 });
+
+test('marks neither value as wrong if a policy has dropped the request', async () => {
+  const failure = { call: 1, station: 'port', cause: { ...cause, blames: 'policy' } } as const;
+  const view = await open();
+  expect(texts('mark.wrong,mark.right')).toEqual(['3000', '8080']);
+  await view.receive({
+    type: 'packetSeen',
+    walk: the.walkOf(['client'], { flow: { ...flow, path: { ...path, failure } } }),
+  });
+  await pass(50);
+  expect(evidence()).toEqual(['Service api: targetPort: 3000', 'The process: listens on: 8080']);
+  expect(texts('mark.wrong,mark.right')).toEqual([]);
+});

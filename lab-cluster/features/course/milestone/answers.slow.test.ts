@@ -12,6 +12,12 @@ test.each(sliceOf('own answers of the café', cafeAnswers, 4))('milestone $miles
   );
 });
 
+test('an image without its registry gets the advice to write its full name', () => {
+  const answers = cafeAnswers.filter(({ name }) => name === 'an image without its registry');
+  const texts = answers.flatMap((answer) => failuresOf(answer, 'own')).map(({ text }) => text);
+  expect(texts).toContainEqual(expect.stringContaining('Use the full name, registry.lab.example/public/cafe-web:1'));
+});
+
 test('a loss is not blamed on the liveness probe that has restarted a program which an earlier requirement made hang', () => {
   const shortHook = cafeAnswers.filter(({ milestone, name }) => milestone === 8 && name === 'a short hook');
   const texts = shortHook.flatMap((answer) => failuresOf(answer, 'all', 4)).map(({ text }) => text);
