@@ -110,6 +110,8 @@ async function replay(walk: Walk): Promise<void> {
   const { cluster } = walk.tab;
   await change(walk);
   await toTop(walk);
+  // A selection outlasts a command, and its card offers no replay.
+  await clearSelection(walk);
   await chooseAction(cluster, 'Replay your');
   await cluster.getByRole('button', { name: 'Pause replay' }).click();
   await cluster.getByRole('button', { name: 'Play replay' }).waitFor();
@@ -118,12 +120,16 @@ async function replay(walk: Walk): Promise<void> {
 async function select(walk: Walk): Promise<void> {
   const { cluster } = walk.tab;
   await chooseTab(walk, 'Application');
-  const clear = cluster.getByRole('button', { name: 'Clear selection' });
   // On a selected workload, Enter goes on to its pods.
+  await clearSelection(walk);
+  await cluster.locator('kl-application [data-part="card deployments/default/web"]').press('Enter');
+  await cluster.getByRole('button', { name: 'Clear selection' }).waitFor();
+}
+
+async function clearSelection({ tab }: Walk): Promise<void> {
+  const clear = tab.cluster.getByRole('button', { name: 'Clear selection' });
   if (await clear.isVisible()) await clear.click();
   await clear.waitFor({ state: 'detached' });
-  await cluster.locator('kl-application [data-part="card deployments/default/web"]').press('Enter');
-  await clear.waitFor();
 }
 
 async function whatIfInBox(walk: Walk): Promise<void> {

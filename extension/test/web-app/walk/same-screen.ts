@@ -35,10 +35,12 @@ export async function expectSameAfterHiding(walk: Walk): Promise<void> {
       await expect.poll(async () => (await screenOf(walk)).card, { ...soon, timeout }).toBe(before.card);
       return noteCheck(walk, `reloads of ${nameOf(place)}`);
     } catch (error) {
+      const { card } = await screenOf(walk);
+      if (card === before.card) return noteCheck(walk, `reloads of ${nameOf(place)}`);
       // The cluster may have moved on meanwhile. Then the card must survive a later reload.
       if (!before.isLive || Date.now() > endMs) throw error;
       noteCheck(walk, 'cards that changed during a reload');
-      console.log(`The card has changed during a reload:\n  ${before.card}\n  ${(await screenOf(walk)).card}`);
+      console.log(`The card has changed during a reload:\n  ${before.card}\n  ${card}`);
     }
   }
 }
