@@ -1,4 +1,5 @@
 // The values of Go's literals for strings and numbers.
+import { withReplacementCharacters } from '../../base/text/file-text.ts';
 import { stringOfBytes } from '../../base/text/utf8.ts';
 import { bytesOfString } from './strings.ts';
 
@@ -19,8 +20,8 @@ const HEXADECIMAL_FLOAT = /^([-+]?)0x([\da-f]*)(?:\.([\da-f]*))?p([-+]?\d+)$/i;
 
 /** `literal` includes its quotes. Undefined if an escape sequence is invalid. Models strconv.Unquote. */
 export function stringOfLiteral(literal: string): string | undefined {
-  const inside = literal.slice(1, -1);
-  if (literal.startsWith('`')) return inside.replaceAll('\r', '');
+  if (literal.startsWith('`')) return literal.slice(1, -1).replaceAll('\r', '');
+  const inside = withReplacementCharacters(literal.slice(1, -1));
   if (!inside.includes('\\')) return inside;
   let isValid = true;
   const bytes = bytesOfString(inside).replace(ESCAPE, (_, code: string) => {
