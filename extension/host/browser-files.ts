@@ -1,5 +1,5 @@
 // Reads and writes files in a browser, through the file system of VS Code or of the page.
-import { MAX_FILE_BYTES, sourceText } from '../../lab-cluster/base/text/file-text.ts';
+import { decodeText, MAX_FILE_BYTES, sourceText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { partsOfPath, pathOfParts } from './browser-paths.ts';
 import type { Files, FolderEntry } from './host-types.ts';
@@ -49,6 +49,10 @@ export class BrowserFiles implements Files {
   }
 
   async readText(file: string): Promise<string> {
+    return decodeText(await vscode.workspace.fs.readFile(uriOfPath(file)), file);
+  }
+
+  async readSource(file: string): Promise<string> {
     return sourceText(await vscode.workspace.fs.readFile(uriOfPath(file)));
   }
 
@@ -58,9 +62,7 @@ export class BrowserFiles implements Files {
 
   async readManifest(file: string): Promise<string | undefined> {
     try {
-      return (await this.sizeOf(file)) > MAX_FILE_BYTES
-        ? undefined
-        : sourceText(await vscode.workspace.fs.readFile(uriOfPath(file)));
+      return (await this.sizeOf(file)) > MAX_FILE_BYTES ? undefined : await this.readSource(file);
     } catch {
       return undefined;
     }

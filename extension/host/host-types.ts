@@ -77,6 +77,8 @@ export interface Files {
   list(folder: string): Promise<readonly FolderEntry[]>;
   sizeOf(file: string): Promise<number>;
   readText(file: string): Promise<string>;
+  /** Unlike `readText`, it accepts invalid bytes, and keeps them as `sourceText` does. */
+  readSource(file: string): Promise<string>;
   /**
    * For shipped files that delay a page. Undefined if the host must fetch the file first. The indexes of the course are
    * always there.

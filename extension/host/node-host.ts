@@ -5,7 +5,7 @@ import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/p
 import { availableParallelism, homedir } from 'node:os';
 import * as path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { sourceText } from '../../lab-cluster/base/text/file-text.ts';
+import { decodeText, sourceText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { readIfExists } from '../../lab-cluster/manifests/validation/manifest-file.node.ts';
 import { DirectoryHeld, holdDirectory } from '../../lab-cluster/host/node/disk/directory-lock.ts';
@@ -32,7 +32,8 @@ const files: Files = {
     }));
   },
   sizeOf: async (file) => (await stat(file)).size,
-  readText: async (file) => sourceText(await readFile(file)),
+  readText: async (file) => decodeText(await readFile(file), file),
+  readSource: async (file) => sourceText(await readFile(file)),
   shippedText: (file) => readFileSync(file, 'utf8'),
   readManifest: async (file) => readIfExists(file),
   async writeText(file, text) {

@@ -1,6 +1,6 @@
 // Reads the container images that the user describes in .kubelab/images/*.yaml of the opened folders, if the user
 // trusts these.
-import { sourceText } from '../../lab-cluster/base/text/file-text.ts';
+import { decodeText, EncodingError } from '../../lab-cluster/base/text/file-text.ts';
 import type { ImageDefinition } from '../../lab-cluster/index.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
@@ -25,11 +25,11 @@ export async function readUserImages(): Promise<UserImages> {
   for (const file of files.sort((a, b) => (a.path < b.path ? -1 : 1))) {
     const name = vscode.workspace.asRelativePath(file);
     try {
-      const read = loadImageReader()(sourceText(await vscode.workspace.fs.readFile(file)));
+      const read = loadImageReader()(decodeText(await vscode.workspace.fs.readFile(file), name));
       if (read.ok) images.push(read.image);
       else problems.push(...read.problems.map((problem) => `${name}: ${problem}`));
     } catch (error) {
-      problems.push(`${name}: ${textOf(error)}`);
+      problems.push(`${name}: ${error instanceof EncodingError ? error.reason : textOf(error)}`);
     }
   }
   return { images, problems };

@@ -1,6 +1,6 @@
 // Knows all lessons, drills and paths: those of the extension from the indexes that the build writes, and those in the
 // workspace.
-import { sourceText } from '../../lab-cluster/base/text/file-text.ts';
+import { shownText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
@@ -223,10 +223,7 @@ export function typedText(folder: string): string | undefined {
 }
 
 function savedText(file: vscode.Uri): Thenable<string> {
-  return vscode.workspace.fs.readFile(file).then(
-    (bytes) => sourceText(bytes),
-    () => '',
-  );
+  return vscode.workspace.fs.readFile(file).then(shownText, () => '');
 }
 
 function diagnosticsOf(text: string, { problems, warnings = [] }: LessonFindings): vscode.Diagnostic[] {

@@ -15,7 +15,7 @@ const filesAtOnce = 32;
 export async function readFolder(folder: string): Promise<LessonFolder> {
   const files = new Map<string, string>();
   const textOf = async (file: string): Promise<string | undefined> =>
-    (await host.files.sizeOf(file)) > maxFileBytes ? undefined : host.files.readText(file);
+    (await host.files.sizeOf(file)) > maxFileBytes ? undefined : host.files.readSource(file);
   const visit = async (below: string): Promise<void> => {
     const entries = (await host.files.list(host.path.join(folder, below))).filter(
       ({ name }) => !name.startsWith('.') && name !== 'node_modules',
@@ -72,7 +72,7 @@ export async function filesOfLine(folder: string, line: string): Promise<LessonF
       if (facts?.type !== 'file' || facts.sizeBytes > maxFileBytes) continue;
       const text = await check
         .allow(relative)
-        .then(() => host.files.readText(file))
+        .then(() => host.files.readSource(file))
         .catch(() => undefined);
       if (text !== undefined) files.set(relative, text);
     }

@@ -100,7 +100,7 @@ export class LearnerFiles {
       for (const { name, type } of await host.files.list(host.path.join(this.folder, below))) {
         const text = type === 'file' ? written.get(below + name) : undefined;
         if (type === 'folder') folders.push(`${below}${name}/`);
-        else if (text === undefined || text !== (await host.files.readText(host.path.join(this.folder, below, name))))
+        else if (text === undefined || text !== (await host.files.readSource(host.path.join(this.folder, below, name))))
           return true;
       }
     return false;
@@ -154,7 +154,7 @@ export class LearnerFiles {
 
   /** `read` leaves out hidden files, but an edit of one needs a copy too. */
   async #unlistedText(file: string): Promise<string | undefined> {
-    return (await host.files.exists(file)) ? host.files.readText(file).catch(() => undefined) : undefined;
+    return (await host.files.exists(file)) ? host.files.readSource(file).catch(() => undefined) : undefined;
   }
 
   async #written(): Promise<Map<string, string>> {

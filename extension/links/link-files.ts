@@ -1,8 +1,8 @@
 // Chooses the files for a new link, and checks the names of those in an opened one.
 import { host } from '#host';
-import { encodingProblem, isUtf16, sourceText } from '../../lab-cluster/base/text/file-text.ts';
+import { isUtf16, validText } from '../../lab-cluster/base/text/file-text.ts';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
-import { stringOfBytes } from '../../lab-cluster/base/text/utf8.ts';
+import { validUtf8Text } from '../../lab-cluster/base/text/utf8.ts';
 import { KUSTOMIZATIONS } from '../../lab-cluster/manifests/validation/file-role.ts';
 import { isLinkPath, type Link, LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
 import type { NamedPath } from '../../lab-cluster/index.ts';
@@ -67,8 +67,8 @@ export async function filesToShare(
   for (const path of chosen) {
     const bytes = all.get(path) ?? '';
     // A link holds UTF-8. A file in UTF-8 keeps all its bytes, also a byte order mark.
-    const text = isUtf16(bytes) ? sourceText(bytes) : stringOfBytes(bytes);
-    const isText = !text.includes('\0') && encodingProblem(text) === undefined;
+    const text = isUtf16(bytes) ? validText(bytes) : validUtf8Text(bytes);
+    const isText = text !== undefined && !text.includes('\0');
     if (isText && files.size < LINK_LIMITS.files && isLinkPath(path) && check(path, text) === undefined)
       files.set(path, text);
   }

@@ -2,7 +2,7 @@
 // the setting's.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
-import { sourceText } from '../../lab-cluster/base/text/file-text.ts';
+import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { releaseChoiceFor } from '../../lab-cluster/manifests/project/config/release-choice.ts';
 import { CONFIG_FILE } from '../../lab-cluster/manifests/project/project-root.ts';
 import { chosenRelease, type ReleaseChoice } from '../../lab-cluster/index.ts';
@@ -78,12 +78,12 @@ export class KubernetesVersion implements vscode.Disposable {
     return releaseChoiceFor({ usual: ofSetting() }, this.#config);
   }
 
-  /** Rejects if the folder has no config. Most configs name no version, and need no worker. */
+  /** Rejects if the folder has no readable config. Most configs name no version, and need no worker. */
   async #configIn(folder: vscode.Uri): Promise<ReleaseChoice> {
     const uri = vscode.Uri.joinPath(folder, CONFIG_FILE);
     // After a reload, the cluster would wait long for a request through the window.
     if (host.diskFolder(folder) !== undefined && !(await host.files.exists(host.pathOf(uri)))) return {};
-    const text = sourceText(await vscode.workspace.fs.readFile(uri));
+    const text = decodeText(await vscode.workspace.fs.readFile(uri), uri.path);
     if (this.#isDisposed || !/kubernetes|featureGates/.test(text)) return {};
     return (await this.#reader.call('checkConfig', { path: pathOf(uri), text })).choice;
   }

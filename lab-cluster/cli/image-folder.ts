@@ -1,7 +1,8 @@
 // Reads the descriptions of the user's own container images from a folder of YAML files. All errors are thrown as one.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { sourceText } from '../base/text/file-text.ts';
+import { decodeText } from '../base/text/file-text.ts';
+import { expectedMessage } from '../base/text/internal-error.ts';
 import { type ImageDefinition, readImageText } from '../index.ts';
 
 const MAX_FILES = 1_000;
@@ -16,12 +17,14 @@ export function readImageFolder(folder: string, setting = '--images'): readonly 
   const problems: string[] = [];
   const images = names.flatMap((name) => {
     const file = path.join(folder, name);
-    const read =
-      statSync(file).size > MAX_BYTES
-        ? { ok: false as const, problems: ['larger than 1 MB'] }
-        : readImageText(sourceText(readFileSync(file)));
-    if (read.ok) return read.image;
-    problems.push(...read.problems.map((problem) => `${file}: ${problem}`));
+    try {
+      if (statSync(file).size > MAX_BYTES) throw new Error(`${file}: larger than 1 MB`);
+      const read = readImageText(decodeText(readFileSync(file), file));
+      if (read.ok) return read.image;
+      problems.push(...read.problems.map((problem) => `${file}: ${problem}`));
+    } catch (error) {
+      problems.push(expectedMessage(error));
+    }
     return [];
   });
   if (problems.length > 0) throw new Error(problems.join('\n'));

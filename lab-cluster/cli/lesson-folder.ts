@@ -15,7 +15,7 @@ import {
   readLesson,
   type ReleaseChoice,
 } from '../index.ts';
-import { readText } from '../manifests/validation/manifest-file.node.ts';
+import { readSource } from '../manifests/validation/manifest-file.node.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { startOf } from './output-file.ts';
 
@@ -78,7 +78,7 @@ export function readFolder(folder: string, needs = isScriptOrManifest, hidden?: 
   )) {
     if (files.size < FOLDER_LIMITS.files && bytes + size <= FOLDER_LIMITS.characters) {
       bytes += size;
-      files.set(name, readText(path.join(folder, name)));
+      files.set(name, readSource(path.join(folder, name)));
     } else if (isNeeded) throw new Error(tooLarge(folder, sized));
     else ignored.push(name);
   }

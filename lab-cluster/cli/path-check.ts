@@ -1,7 +1,8 @@
 // `kubelab lesson check NAME.path.yaml`: reads a path, and looks for its steps beside the file and in the course.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { readText } from '../manifests/validation/manifest-file.node.ts';
+import { decodeText, shownText } from '../base/text/file-text.ts';
+import { readBytes } from '../manifests/validation/manifest-file.node.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { LESSON_FILE, readPath } from '../index.ts';
 import { filesBelow, packageFolder } from './lesson-folder.ts';
@@ -13,7 +14,8 @@ export function isPathFile(named: string): boolean {
 /** Throws an error with the problems of the path. */
 export function checkPath(file: string, output: Output): void {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) throw new Error(`"${file}" is not a file`);
-  const read = readPath(path.basename(file), readText(file), [...stepsBelow(path.dirname(file)), ...courseSteps()]);
+  const text = decodeText(readBytes(file), file);
+  const read = readPath(path.basename(file), text, [...stepsBelow(path.dirname(file)), ...courseSteps()]);
   if ('problems' in read) throw new Error(read.problems.map((problem) => `${file}: ${problem}`).join('\n'));
   output.out(`${read.path.title} (${file})`);
   for (const [index, { title }] of read.path.stages.entries())
@@ -25,7 +27,7 @@ function stepsBelow(folder: string): readonly string[] {
   const files = filesBelow(folder).filter((name) => path.basename(name) === LESSON_FILE);
   return files.map((name) => {
     const file = path.resolve(folder, name);
-    return `${/^kind:\s*["']?drill\b/m.test(readText(file)) ? 'drill' : 'lesson'}/${path.basename(path.dirname(file))}`;
+    return `${/^kind:\s*["']?drill\b/m.test(shownText(readBytes(file))) ? 'drill' : 'lesson'}/${path.basename(path.dirname(file))}`;
   });
 }
 

@@ -1,7 +1,7 @@
 // Gives the reader of projects the arguments of a command, and the files of this computer.
 import { statSync } from 'node:fs';
 import path from 'node:path';
-import { readText } from '../manifests/validation/manifest-file.node.ts';
+import { readSource } from '../manifests/validation/manifest-file.node.ts';
 import type { ProjectRequest } from '../manifests/project/project-types.ts';
 import { isBelow } from '../clients/rendering/is-below.ts';
 import type { SourceFiles } from '../clients/rendering/rendering.ts';
@@ -40,7 +40,7 @@ export function requestOf(
   const results = new Map<string, unknown>();
   const read = (key: string): unknown => {
     try {
-      if (!results.has(key)) results.set(key, readText(shown(key)));
+      if (!results.has(key)) results.set(key, readSource(shown(key)));
     } catch (error) {
       results.set(key, error);
     }

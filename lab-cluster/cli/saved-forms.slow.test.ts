@@ -78,15 +78,8 @@ test.each<FileKind & { readonly read: (folder: string) => string }>([
     read: checked,
   },
   {
-    name: 'image-with-text.yaml',
-    text: 'image: shop\nenv: {A: Grüße}\n',
-    read: (folder) => JSON.stringify(readImageFolder(folder)),
-  },
-  {
-    ...ANY_FORM,
     name: 'image.yaml',
-    text: 'image: shop\n# Grüße\n',
-    shows: () => 'shop',
+    text: 'image: shop\n# Grüße\nenv: {A: Grüße}\n',
     read: (folder) => JSON.stringify(readImageFolder(folder)),
   },
   { name: 'lesson.yaml', text: LESSON, ...LESSON_FILE },

@@ -1,6 +1,6 @@
 // `kubelab shell`: the simulated terminal on a new cluster. It runs a script, or lets the user type.
-import { encodingProblem } from '../base/text/file-text.ts';
-import { readText } from '../manifests/validation/manifest-file.node.ts';
+import { decodeText, EncodingError } from '../base/text/file-text.ts';
+import { readBytes } from '../manifests/validation/manifest-file.node.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
 import { nodePlatform } from '../host/node/platform.ts';
 import { processStreams, type ShellStreams } from '../host/node/shell-streams.ts';
@@ -56,18 +56,15 @@ export async function shell(
 function readScript(file: string): string {
   let text: string;
   try {
-    text = readText(file);
+    text = decodeText(readBytes(file), file);
   } catch (error) {
     const code = errorCode(error);
     if (code === 'EISDIR')
       throw new Error(`"${file}" is a folder, not a script. To copy it into the terminal, use --files`);
-    throw new Error(
-      `the script "${file}" ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${expectedMessage(error)}`}`,
-    );
+    const reason = error instanceof EncodingError ? error.reason : expectedMessage(error);
+    throw new Error(`the script "${file}" ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${reason}`}`);
   }
   if (text.includes('\0')) throw new Error(`"${file}" is not a script: it has binary data`);
-  const invalid = encodingProblem(text);
-  if (invalid !== undefined) throw new Error(`the script "${file}" cannot be read: ${invalid.message}`);
   return text.replaceAll('\r\n', '\n');
 }
 

@@ -150,11 +150,7 @@ describe('a kubeconfig that cannot be changed', () => {
       Buffer.from('kind: Pod\n'),
       /config is not a kubeconfig: its kind is Pod, not Config\. The file/,
     ],
-    [
-      'bytes that are no text',
-      Buffer.from([0x61, 0xff, 0xfe, 0x00]),
-      /config cannot be read: line 1 is not valid UTF-8\..*\. The file/,
-    ],
+    ['an invalid byte', Buffer.from([0x61, 0xff]), /config cannot be read: line 1 is not valid UTF-8\..*\. The file/],
   ])('is left as it was and named in the error: %s', async (_what, content, problem) => {
     writeFileSync(file, content);
     await expect(share()).rejects.toThrow(problem);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { decodeText, encodeLike, encodingProblem, sourceText } from '../base/text/file-text.ts';
+import { decodeText, encodeLike, EncodingError } from '../base/text/file-text.ts';
 import type { Serving } from '../host/gateway.ts';
 import { isAlive } from '../host/node/disk/directory-lock.ts';
 import { addCluster, hasNoEntries, type ClusterAccess, type Owner, removeCluster } from './kubeconfig-merge.ts';
@@ -61,11 +61,11 @@ async function addTo(file: string, access: ClusterAccess): Promise<KubeconfigEnt
   let afterwards: Buffer | 'remove' = 'remove';
   await changeLocked(file, (present) =>
     about(file, () => {
-      const { text, encode } = editable(present ?? Buffer.alloc(0));
-      const added = addCluster(text, access, isRunning);
+      const bytes = present ?? Buffer.alloc(0);
+      const added = addCluster(decodeText(bytes, file), access, isRunning);
       name = added.name;
-      written = encode(added.text);
-      if (present !== undefined) afterwards = encode(added.afterwards);
+      written = Buffer.from(encodeLike(bytes, added.text));
+      if (present !== undefined) afterwards = Buffer.from(encodeLike(bytes, added.afterwards));
       return written;
     }),
   );
@@ -79,19 +79,11 @@ export async function removeEntries({ file, name, access, written, afterwards }:
     about(file, () => {
       if (present === undefined) return undefined;
       if (present.equals(written)) return afterwards === 'remove' ? afterwards : Buffer.from(afterwards);
-      const { text, encode } = editable(present);
-      const rest = removeCluster(text, name, access);
+      const rest = removeCluster(decodeText(present, file), name, access);
       if (rest === undefined) return undefined;
-      return afterwards === 'remove' && hasNoEntries(rest) ? 'remove' : encode(rest);
+      return afterwards === 'remove' && hasNoEntries(rest) ? 'remove' : Buffer.from(encodeLike(present, rest));
     }),
   );
-}
-
-function editable(bytes: Buffer): { readonly text: string; readonly encode: (changed: string) => Buffer } {
-  const text = sourceText(bytes);
-  const invalid = encodingProblem(text);
-  if (invalid !== undefined) throw new Error(`cannot be read: ${invalid.message}`);
-  return { text, encode: (changed) => Buffer.from(encodeLike(bytes, changed)) };
 }
 
 /** Puts the file's name in front of an error message. */
@@ -99,6 +91,8 @@ function about<T>(file: string, act: () => T): T {
   try {
     return act();
   } catch (error) {
+    if (error instanceof EncodingError)
+      throw new Error(`${file} cannot be read: ${error.reason}. The file was not changed`);
     throw new Error(`${file} ${error instanceof Error ? error.message : String(error)}. The file was not changed`);
   }
 }

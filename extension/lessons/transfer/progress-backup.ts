@@ -105,7 +105,7 @@ export class ProgressBackup implements vscode.Disposable {
    */
   async #write(present: ProgressFile): Promise<void> {
     const file = host.path.join(projectsFolder(), fileNameOf(await this.#id));
-    const lastText = (await host.files.exists(file)) ? await host.files.readText(file) : '';
+    const lastText = (await host.files.exists(file)) ? await host.files.readSource(file) : '';
     const last = lastText === this.#written?.text ? this.#written.content : readProgressFile(lastText);
     const joined = typeof last === 'string' ? undefined : withText(joinedWithBackup(present, last));
     // A larger file could not be restored.

@@ -1,6 +1,6 @@
 // The open documents of the page. Those of files are saved shortly after each edit, and follow changes of their file.
 import type * as api from 'vscode';
-import { encodingProblem, sourceText } from '../../../lab-cluster/base/text/file-text.ts';
+import { decodeText, EncodingError } from '../../../lab-cluster/base/text/file-text.ts';
 import { textOf } from '../../lab/errors.ts';
 import {
   Disposable,
@@ -165,12 +165,12 @@ export class Documents {
   async #read(uri: Uri): Promise<string> {
     const provider = this.#contents.get(uri.scheme);
     if (provider !== undefined) return (await provider.provideTextDocumentContent(uri, NO_CANCELLATION)) ?? '';
-    const text = sourceText(await this.#files.fs.readFile(uri));
-    const invalid = encodingProblem(text);
-    if (invalid === undefined) return text;
-    throw new Error(
-      `${nameOf(uri.path)} cannot be opened, because ${text.includes('\0') ? 'it is not a text file' : invalid.message}.`,
-    );
+    try {
+      return decodeText(await this.#files.fs.readFile(uri), uri.path);
+    } catch (error) {
+      if (!(error instanceof EncodingError)) throw error;
+      throw new Error(`${nameOf(uri.path)} cannot be opened, because ${error.reason}.`);
+    }
   }
 
   async #reload(uri: Uri): Promise<void> {

@@ -43,5 +43,6 @@ test.each(['c3a4', 'efbbbfc3a4', 'fffee400', 'feff00e4'])('%s is valid, and show
 test('an invalid byte gives an error with the file and the line, and is shown as a replacement character', () => {
   const bytes = Buffer.from('a: 1\r\nb: ä\r\n', 'latin1');
   expect(() => decodeText(bytes, 'a.yaml')).toThrow('a.yaml: line 2 is not valid UTF-8. Save the file as UTF-8');
+  expect(() => decodeText('\x89PNG\0', 'a.png')).toThrow('a.png: it is not a text file');
   expect(shownText(bytes)).toBe('a: 1\r\nb: \ufffd\r\n');
 });

@@ -32,9 +32,11 @@ export class EncodingError extends Error {
   readonly reason: string;
 
   constructor(file: string, bytes: FileBytes) {
+    const text = sourceTextAsUtf8(bytes);
+    const problem = text.includes('\0') ? undefined : encodingProblem(text)?.message;
     const reason = isUtf16(bytes)
       ? 'it is not valid UTF-16. Save the file as UTF-8'
-      : (encodingProblem(sourceTextAsUtf8(bytes))?.message ?? 'it is not text');
+      : (problem ?? 'it is not a text file');
     super(`${file}: ${reason}`);
     this.reason = reason;
   }
@@ -53,13 +55,14 @@ export function shownText(bytes: FileBytes): string {
 }
 
 /**
- * For manifests, charts and the files beside them. Invalid bytes stay in the text, as in a string of Go, and the code
- * that parses it asks `encodingProblem`. An error at this point would come too early: the real Helm and kustomize
- * accept such bytes in a template's comment, and pass them on unchanged in a data file.
+ * For files that may reach Helm, kustomize or another Go program. Invalid bytes stay in the text, as in a string of Go,
+ * and the code that parses it asks `encodingProblem`. `decodeText` would fail the chart `latin` that is recorded in
+ * testing/helm-answers/testdata/values.txt: Helm accepts such bytes in a template, and passes them on from a data file.
  */
 export function sourceText(bytes: FileBytes): string {
-  if (typeof bytes === 'string' && !/[\x80-\xff]/.test(bytes)) return bytes;
-  return validText(bytes) ?? sourceTextAsUtf8(bytes);
+  // Damaged UTF-16 is not decoded, so that `encodingProblem` finds its mark.
+  const utf16 = isUtf16(bytes) ? validText(bytes) : undefined;
+  return utf16 ?? sourceTextAsUtf8(bytes);
 }
 
 /** For files that the real tool cannot read in UTF-16. */
@@ -82,11 +85,6 @@ export function encodingProblem(text: string): EncodingProblem | undefined {
   return { offset, line, isUtf16: false, message };
 }
 
-/** For kubelab's own formats in YAML, where a misread comment changes nothing. */
-export function encodingProblemOutsideComments(text: string): string | undefined {
-  return encodingProblem(text.replace(/(?<=^|\s)#.*/g, ''))?.message;
-}
-
 /** Each invalid byte becomes U+FFFD, as in an editor. */
 export function withReplacementCharacters(text: string): string {
   return text.replace(INVALID_BYTES, '\ufffd');
@@ -103,7 +101,8 @@ export function encodeLike(original: FileBytes, text: string): Uint8Array {
   return new Uint8Array(view.buffer);
 }
 
-function validText(bytes: FileBytes): string | undefined {
+/** Undefined if a byte is invalid. */
+export function validText(bytes: FileBytes): string | undefined {
   try {
     return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(arrayOf(bytes));
   } catch {

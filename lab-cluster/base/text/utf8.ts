@@ -11,9 +11,12 @@ declare const TextDecoder: new (
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** Go treats each invalid byte on its own, while `TextDecoder` would replace a cut-off character as a whole. */
-const CHARACTER_OR_BYTE =
-  /[\xc2-\xdf][\x80-\xbf]|(?:\xe0[\xa0-\xbf]|\xed[\x80-\x9f]|[\xe1-\xec\xee\xef][\x80-\xbf])[\x80-\xbf]|(?:\xf0[\x90-\xbf]|\xf4[\x80-\x8f]|[\xf1-\xf3][\x80-\xbf])[\x80-\xbf]{2}|[\x80-\xff]/g;
+/**
+ * A run of valid text, or one invalid byte. Go treats each invalid byte on its own, while `TextDecoder` would replace a
+ * cut-off character as a whole. The limit keeps the stack of the regular expression small.
+ */
+const TEXT_OR_BYTE =
+  /(?:(?:[\xc2-\xdf][\x80-\xbf]|(?:\xe0[\xa0-\xbf]|\xed[\x80-\x9f]|[\xe1-\xec\xee\xef][\x80-\xbf])[\x80-\xbf]|(?:\xf0[\x90-\xbf]|\xf4[\x80-\x8f]|[\xf1-\xf3][\x80-\xbf])[\x80-\xbf]{2})[\0-\x7f]*){1,1000}|[\x80-\xff]/g;
 
 /** A lone surrogate becomes U+FFFD. */
 export function utf8Bytes(text: string): number[] {
@@ -59,10 +62,7 @@ export function decodeUtf8(bytes: Uint8Array): string {
 }
 
 function decodeWith(bytes: string, replace: (invalidByte: string) => string): string {
-  return (
-    validUtf8Text(bytes) ??
-    bytes.replace(CHARACTER_OR_BYTE, (part) => (part.length > 1 ? utf8Text(part) : replace(part)))
-  );
+  return bytes.replace(TEXT_OR_BYTE, (part) => (part.length > 1 ? decoder.decode(toByteArray(part)) : replace(part)));
 }
 
 function isAscii(text: string): boolean {

@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { shownText } from '../../base/text/file-text.ts';
-import { readText } from '../../manifests/validation/manifest-file.node.ts';
+import { decodeText, shownText } from '../../base/text/file-text.ts';
+import { readBytes } from '../../manifests/validation/manifest-file.node.ts';
 import type { GivenFile } from '../../features/hand-in/class/class-types.ts';
 import { Archives } from '../../features/hand-in/class/archives.ts';
 import { isArchive, isHidden, sizeProblem } from '../../features/hand-in/class/file-limits.ts';
@@ -47,7 +47,7 @@ export async function readersOf(files: readonly ListedFile[]): Promise<readonly 
     if (isArchive(file)) {
       const unpacked = await readOrRefuse(listed, () => archives.unpack(file, readFileSync(place)));
       readers.push(...[unpacked].flat().map((given) => () => given));
-    } else readers.push(() => readOrRefuse(listed, () => ({ file, text: readText(place) })));
+    } else readers.push(() => readOrRefuse(listed, () => ({ file, text: shownText(readBytes(place)) })));
   }
   return readers;
 }
@@ -95,7 +95,7 @@ export function materialOf({ lesson, lessons }: GradeArguments, course: string):
   const readTask: Material['readTask'] = async (name) => {
     return {
       name,
-      file: readText(path.join(course, 'exam-tasks', `${name}.yaml`)),
+      file: decodeText(readBytes(path.join(course, 'exam-tasks', `${name}.yaml`)), name),
       samples: readFolder(path.join(course, 'samples')).files,
     };
   };
@@ -128,7 +128,7 @@ function tasksIn(folder: string): readonly TaskEntry[] {
       title = '',
       items = [],
       minutes = DEFAULT_TASK_MINUTES,
-    } = parse(readText(path.join(folder, file))) as Partial<TaskEntry>;
+    } = parse(decodeText(readBytes(path.join(folder, file)), file)) as Partial<TaskEntry>;
     return { name: path.basename(file, '.yaml'), title, items, minutes };
   });
 }

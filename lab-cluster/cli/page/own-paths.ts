@@ -1,6 +1,6 @@
 // Reads the paths beside a teacher's lessons. A course without one gets a path through all its lessons and drills.
 import path from 'node:path';
-import { readText } from '../../manifests/validation/manifest-file.node.ts';
+import { readSource } from '../../manifests/validation/manifest-file.node.ts';
 import { type CourseLists, stepIdOf } from '../../features/paths/course-index.ts';
 import type { PathFile, Stage } from '../../features/paths/course-types.ts';
 import { readPath } from '../../features/paths/read-path.ts';
@@ -28,7 +28,7 @@ export function readOwnPaths(
   const problems: string[] = [];
   for (const file of files.sort()) {
     const place = path.join(folder, file);
-    const read = readPath(path.basename(file), readText(place), steps);
+    const read = readPath(path.basename(file), readSource(place), steps);
     if ('problems' in read) problems.push(...read.problems.map((problem) => `${place}: ${problem}`));
     else if (paths.some(({ name }) => name === read.path.name))
       problems.push(`${place}: another path has the same file name`);

@@ -8,7 +8,7 @@ import type { AppliedFile } from './terminal-messages.ts';
 import { posix } from '../../base/text/slash-paths.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Process } from '../../unix/program.ts';
-import { sourceText } from '../../base/text/file-text.ts';
+import { shownText } from '../../base/text/file-text.ts';
 import { readBytes } from '../../clients/kubectl/cli/files.ts';
 
 /** The sources that each process has reported. kubectl names them for every object. */
@@ -27,7 +27,7 @@ export function appliedFile(
   const folder = folders.find(({ path }) => `${whole}/`.startsWith(`${toText(path)}/`));
   const facts = process.files.facts(toBytes(whole));
   if (folder === undefined || !facts.ok) return undefined;
-  const text = facts.value.type === 'file' ? sourceText(readBytes(process, whole)) : '';
+  const text = facts.value.type === 'file' ? shownText(readBytes(process, whole)) : '';
   const outlines = splitDocuments(text).flatMap(({ start, text: own }) =>
     readObjects(own).objects.map((object) => ({ ...namesOf(object), start, end: start + own.length })),
   );

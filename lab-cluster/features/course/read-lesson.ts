@@ -12,11 +12,7 @@ import {
   VERSION_NAMES,
   versionIn,
 } from '../../api/shared/releases/choice.ts';
-import {
-  encodingProblem,
-  encodingProblemOutsideComments,
-  withReplacementCharacters,
-} from '../../base/text/file-text.ts';
+import { encodingProblem, withReplacementCharacters } from '../../base/text/file-text.ts';
 import type { PartKind } from '../../pictures/flow-types.ts';
 import { DEFAULT_PRESET, presetNamed, presets } from '../../cluster/presets/registry.ts';
 import { FieldReader } from '../../api/shared/yaml/field-reader.ts';
@@ -148,8 +144,8 @@ export function withPlainLines(files: LessonFolder): LessonFolder {
 /** The map in a YAML file, or what is wrong with the file. */
 export function parseFields(text: string | undefined): Readonly<Record<string, unknown>> | string {
   if (text === undefined) return 'the file does not exist';
-  const invalid = encodingProblemOutsideComments(text);
-  if (invalid !== undefined) return invalid;
+  const invalid = encodingProblem(text);
+  if (invalid !== undefined) return invalid.message;
   const document = parseDocument(text, { stringKeys: true });
   const [error] = document.errors;
   if (error !== undefined) return `not valid YAML: ${error.message.split('\n')[0]?.replace(/:$/, '')}`;

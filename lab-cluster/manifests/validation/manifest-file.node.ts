@@ -5,8 +5,12 @@ import path from 'node:path';
 import { MAX_FILE_BYTES, sourceText } from '../../base/text/file-text.ts';
 import { type FileRole, roleOf } from './file-role.ts';
 
+export function readSource(file: string): string {
+  return sourceText(readBytes(file));
+}
+
 /** `-` is standard input. Throws if the file is too large, without reading all of it. */
-export function readText(file: string): string {
+export function readBytes(file: string): Uint8Array {
   const descriptor = file === '-' ? 0 : openSync(file, 'r');
   try {
     const facts = fstatSync(descriptor);
@@ -17,7 +21,7 @@ export function readText(file: string): string {
         : readFileSync(descriptor);
     if (bytes === undefined)
       throw new Error(`it is larger than the limit of ${MAX_FILE_BYTES / 1_000_000} MB. Split it into several files`);
-    return sourceText(bytes);
+    return bytes;
   } finally {
     if (file !== '-') closeSync(descriptor);
   }
@@ -55,7 +59,7 @@ export function roleOfFile(file: string): FileRole {
 export function readIfExists(file: string): string | undefined {
   try {
     const facts = statSync(file, { throwIfNoEntry: false });
-    return facts?.isFile() !== true ? undefined : facts.size === 0 ? '' : readText(file);
+    return facts?.isFile() !== true ? undefined : facts.size === 0 ? '' : readSource(file);
   } catch {
     return undefined;
   }

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, truncateSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { onTestFinished, expect, test } from 'vitest';
-import { readText, roleOfFile } from './manifest-file.node.ts';
+import { readSource, roleOfFile } from './manifest-file.node.ts';
 
 /** Returns the path of the first file. */
 function write(files: Readonly<Record<string, string | Uint8Array>>): string {
@@ -19,13 +19,13 @@ test.each([
   ['little-endian UTF-16', Buffer.from('\ufeffgröße', 'utf16le')],
   ['big-endian UTF-16', Buffer.from('\ufeffgröße', 'utf16le').swap16()],
 ])('reads %s without its byte order mark', (_, bytes) => {
-  expect(readText(write({ 'a.yaml': bytes }))).toBe('größe');
+  expect(readSource(write({ 'a.yaml': bytes }))).toBe('größe');
 });
 
 test('rejects a file of more than 32 MB', () => {
   const file = write({ 'a.yaml': '' });
   truncateSync(file, 32_000_001);
-  expect(() => readText(file)).toThrow('it is larger than the limit of 32 MB. Split it into several files');
+  expect(() => readSource(file)).toThrow('it is larger than the limit of 32 MB. Split it into several files');
 });
 
 test('finds the role of a file from the files around it', () => {

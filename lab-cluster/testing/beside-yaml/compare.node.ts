@@ -6,7 +6,7 @@ import { completionsAt } from '../../manifests/validation/assist/completion.ts';
 import { FileObjects } from '../../manifests/validation/assist/known-objects.ts';
 import { knownImages } from '../../components/node/images/known-images.ts';
 import { noSurroundings } from '../../manifests/validation/assist/surroundings.ts';
-import { readText, roleOfFile } from '../../manifests/validation/manifest-file.node.ts';
+import { readSource, roleOfFile } from '../../manifests/validation/manifest-file.node.ts';
 import { readingOf } from '../../cli/check-file.ts';
 import { manifestFiles } from '../oracle/manifest-files.node.ts';
 import { type Hidden, hiddenParts, mistakesIn } from './cases.ts';
@@ -37,7 +37,7 @@ export function manifestsIn(folder: string, api: OpenApi, count: number): readon
   const all = manifestFiles(folder)
     .filter((file) => roleOfFile(file) === 'manifest')
     .flatMap((file) =>
-      splitDocuments(readText(file)).flatMap(({ text }) => {
+      splitDocuments(readSource(file)).flatMap(({ text }) => {
         const read = readDocument(text);
         const type = read.ok ? `${stringAt(read.value, 'apiVersion')}/${stringAt(read.value, 'kind')}` : '';
         return api.schemaAt(type, ['metadata', 'name']) === undefined || text.includes('{{')
@@ -59,7 +59,8 @@ export function ourEditor(): Editor {
   const folders = new Map<string, readonly FileObjects[]>();
   const filesBeside = (file: string): readonly FileObjects[] => {
     const folder = file.replace(/[\\/][^\\/]*$/, '');
-    const files = folders.get(folder) ?? manifestFiles(folder).map((other) => new FileObjects(readText(other), other));
+    const files =
+      folders.get(folder) ?? manifestFiles(folder).map((other) => new FileObjects(readSource(other), other));
     folders.set(folder, files);
     return files;
   };

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import process from 'node:process';
 import { readingOf } from '../../cli/check-file.ts';
 import { manifestFiles } from './manifest-files.node.ts';
-import { readText, roleOfFile } from '../../manifests/validation/manifest-file.node.ts';
+import { readSource, roleOfFile } from '../../manifests/validation/manifest-file.node.ts';
 import type { ManifestOutline, Problem } from '../../manifests/validation/manifest-types.ts';
 import { DryRuns, type Verdict } from './dry-runs.ts';
 
@@ -33,7 +33,7 @@ const sums = {
 };
 
 for (const file of manifestFiles(folder)) {
-  const text = readText(file);
+  const text = readSource(file);
   const role = roleOfFile(file);
   const { documents, problems } = readingOf(file, text);
   sums.files += 1;

@@ -1,5 +1,5 @@
 // Reads the files, folders and zip archives that a teacher drops or chooses. Nothing leaves the computer.
-import { sourceText } from '../../../lab-cluster/base/text/file-text.ts';
+import { shownText } from '../../../lab-cluster/base/text/file-text.ts';
 import {
   isArchive,
   isHidden,
@@ -40,7 +40,7 @@ export async function readFiles(found: readonly Found[], send: (action: ClassAct
     else if (isArchive(file)) {
       send({ type: 'teach', action: 'unpack', file, packed: content, isFirst });
       isFirst = false;
-    } else send({ type: 'teach', action: 'add', given: { file, text: sourceText(content) } });
+    } else send({ type: 'teach', action: 'add', given: { file, text: shownText(content) } });
   }
 }
 

@@ -1,6 +1,6 @@
 // `docker build`: reads the context and the Dockerfile, builds the target, and says what the image only assumes.
 import type { Task } from '../../../base/sim/sim.ts';
-import { encodingProblem, sourceTextAsUtf8, withReplacementCharacters } from '../../../base/text/file-text.ts';
+import { isUtf16, shownText } from '../../../base/text/file-text.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { type ImageRecipe, splitVariable, type Unknowns } from '../../../components/node/images/built/built-image.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
@@ -153,10 +153,8 @@ function contextOf({ tool, process: { files } }: Call, root: Bytes, dockerfile: 
 
 /** Simplified: Docker does not recognise UTF-16. It finds no valid instruction or pattern in such a file. */
 function textOf(path: Bytes, content: Bytes): string {
-  const text = sourceTextAsUtf8(content);
-  const problem = encodingProblem(text);
-  if (problem?.isUtf16 !== true) return withReplacementCharacters(text);
-  const message = `${toText(path)}: ${problem.message}`;
+  if (!isUtf16(content)) return shownText(content);
+  const message = `${toText(path)}: the file is in UTF-16. Save it as UTF-8`;
   throw new EngineError(`ERROR: failed to build: ${message}`, message);
 }
 

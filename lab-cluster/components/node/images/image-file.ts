@@ -1,7 +1,6 @@
 // Parses an image file (YAML) into a definition, or into a list of problems. docs/reference/image-files.md describes
 // the format.
 import { parseDocument } from 'yaml';
-import { encodingProblemOutsideComments } from '../../../base/text/file-text.ts';
 import { operatorOf } from '../../operators/read-operator.ts';
 import { webhookRulesOf } from '../../operators/webhook-rules.ts';
 import { FieldReader } from '../../../api/shared/yaml/field-reader.ts';
@@ -30,8 +29,6 @@ const DEFAULT_START_MS = 200;
 const DEFAULT_STOP = { afterMs: 100, code: 0 } as const;
 
 export function readImageText(text: string): ImageFile {
-  const invalid = encodingProblemOutsideComments(text);
-  if (invalid !== undefined) return { ok: false, problems: [invalid] };
   const document = parseDocument(text, { stringKeys: true });
   const [error] = document.errors;
   if (error !== undefined) return { ok: false, problems: [`not valid YAML: ${error.message.split('\n')[0] ?? ''}`] };

@@ -1,7 +1,8 @@
 // `kubelab confirm` in the simulated shell. It edits the config among the computer's files.
 import type { Task } from '../../../base/sim/sim.ts';
+import { decodeText } from '../../../base/text/file-text.ts';
 import { printable } from '../../../base/text/printable.ts';
-import { readText, sourceFilesOf, writeText } from '../../../clients/kubectl/cli/files.ts';
+import { sourceFilesOf, writeText } from '../../../clients/kubectl/cli/files.ts';
 import { withConfirmedNeeds } from '../../../manifests/project/config/confirmed-needs.ts';
 import { CONFIG_FILE, rootOf } from '../../../manifests/project/project-root.ts';
 import { toBytes } from '../../../unix/bytes.ts';
@@ -18,8 +19,7 @@ export function* confirmInShell(process: Process, words: readonly string[]): Tas
   const folder = absolute(parsed.folder);
   if (files.names(folder) === undefined) throw new Error(`${parsed.folder} is not a folder`);
   const file = `${rootOf({ paths: [folder], workingFolder: absolute('.') }, files)}/${CONFIG_FILE}`;
-  const exists = process.files.readFile(toBytes(file)).ok;
-  const confirmed = withConfirmedNeeds(exists ? readText(process, file) : '', parsed.needs);
+  const confirmed = withConfirmedNeeds(decodeText(files.bytes(file) ?? '', shown(file)), parsed.needs);
   if (!confirmed.ok) throw new Error(confirmed.problem);
   writeText(process, file, confirmed.text);
   yield* process.print(toBytes(`${printable(confirmedText(parsed.needs, shown(file)))}\n`));

@@ -2,8 +2,9 @@
 // of their own.
 import type { Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
+import { decodeText } from '../../../base/text/file-text.ts';
 import { printable } from '../../../base/text/printable.ts';
-import { readText, sourceFilesOf } from '../../../clients/kubectl/cli/files.ts';
+import { readBytes, sourceFilesOf } from '../../../clients/kubectl/cli/files.ts';
 import { resolved } from '../../../manifests/validation/file-role.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import { readImageText } from '../../../components/node/images/image-file.ts';
@@ -33,8 +34,9 @@ export function imagesIn(process: Process, folder: string): readonly ImageDefini
   const names = (sourceFilesOf(process).names(folder) ?? []).filter((name) => /\.ya?ml$/.test(name));
   if (names.length === 0) throw new Error(`--images ${folder}: no file there ends in .yaml or .yml`);
   return names.sort().map((name) => {
-    const read = readImageText(readText(process, `${folder}/${name}`));
-    if (!read.ok) throw new Error(read.problems.map((problem) => `${folder}/${name}: ${problem}`).join('\n'));
+    const file = `${folder}/${name}`;
+    const read = readImageText(decodeText(readBytes(process, file), file));
+    if (!read.ok) throw new Error(read.problems.map((problem) => `${file}: ${problem}`).join('\n'));
     return read.image;
   });
 }

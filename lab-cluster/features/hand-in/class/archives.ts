@@ -1,6 +1,6 @@
 // Unpacks the zip archives of a class in memory. Their paths are only names in the table, and never reach a disk.
 import { fromByteArray } from '../../../base/text/byte-text.ts';
-import { sourceText } from '../../../base/text/file-text.ts';
+import { shownText } from '../../../base/text/file-text.ts';
 import { validUtf8Text } from '../../../base/text/utf8.ts';
 import type { GivenFile } from './class-types.ts';
 import { HAND_IN_EXTENSION, kindOfFile } from './file-kind.ts';
@@ -47,7 +47,7 @@ export class Archives {
     if (entry.bytes > HAND_IN_LIMITS.bytes) return [{ file, problem: TOO_LARGE }];
     const content = await entry.content();
     if (content === undefined) return [{ file, problem: LOCKED }];
-    return isArchive(file) && depth === 0 ? this.#unpackInner(file, content) : [{ file, text: sourceText(content) }];
+    return isArchive(file) && depth === 0 ? this.#unpackInner(file, content) : [{ file, text: shownText(content) }];
   }
 
   /**

@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { promises as dns } from 'node:dns';
 import { readdir, readFile } from 'node:fs/promises';
 import * as tls from 'node:tls';
-import { sourceText } from '../../../base/text/file-text.ts';
+import { shownText } from '../../../base/text/file-text.ts';
 
 export interface Surroundings {
   readonly platform: NodeJS.Platform;
@@ -36,7 +36,7 @@ export const THIS_COMPUTER: Surroundings = {
         else reject(new Error(error.message));
       });
     }),
-  textOf: (file) => readFile(file).then(sourceText, () => undefined),
+  textOf: (file) => readFile(file).then(shownText, () => undefined),
   namesIn: (folder) => readdir(folder).catch(() => []),
   ...(getCertificates && { storeOfSystem: () => getCertificates('system') }),
 };
