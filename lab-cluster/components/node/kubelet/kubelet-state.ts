@@ -17,7 +17,7 @@ import type { PassNotes } from './pass-facts.ts';
 import type { PodCache } from './pod-cache.ts';
 import type { PodNetworkState } from './pod-network.ts';
 import { emptyMap } from './rare-map.ts';
-import type { Eviction, PendingResize, Refusal } from './refusals.ts';
+import type { Eviction, PendingResize, ResizeInProgress, Refusal } from './refusals.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 import type { ServiceVariables } from './service-variables.ts';
 import type { KubeletConfiguration, NodeResources } from './settings.ts';
@@ -81,7 +81,7 @@ export interface PodWorker {
   /** New resources that the node cannot give the pod yet. `pod` has the present ones. */
   resize: { readonly wanted: Pod; readonly pending: PendingResize; readonly sinceUs: number } | undefined;
   /** The containers do not have their new resources yet. */
-  resizing: boolean;
+  resizing: ResizeInProgress | undefined;
   /** Why the node cannot run the pod any longer, and how long the pod may take to end. */
   evicted: Eviction | undefined;
   /** Why a restarted kubelet stops a pod that ran before. */
@@ -144,7 +144,7 @@ export function newWorker(pod: Pod, ctx: Context): PodWorker {
     isStatic: false,
     mirrorUid: undefined,
     resize: undefined,
-    resizing: false,
+    resizing: undefined,
     evicted: undefined,
     rejected: undefined,
     admitted: pod.status.startTime !== undefined,

@@ -54,7 +54,7 @@ function statusOf(pod: PodStatusInputs['pod'], runtime: RuntimePod, more: Partia
     terminal: false,
     evicted: undefined,
     resize: undefined,
-    resizing: false,
+    resizing: undefined,
   };
   const verdicts = { isStarted, isReady: () => true };
   return generatePodStatus({

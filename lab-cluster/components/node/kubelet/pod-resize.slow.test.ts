@@ -93,3 +93,39 @@ test('when a pod shrinks, the resize that has waited longest gets the room', () 
     '500m',
   ]);
 });
+
+test('a memory limit below the present use is refused, until the use has fallen', () => {
+  const client = new ClusterClient(bootedCluster());
+  const script = 'stress --vm 1 --vm-bytes 60M --vm-hang 0 --timeout 40; sleep 3600';
+  client.post(PODS, podOn1('hog', '100m', { image: 'polinux/stress', command: ['sh', '-c', script] }));
+  client.run(15);
+  const progress = (): unknown =>
+    client.get<Pod>(`${PODS}/hog`).status.conditions?.find(({ type }) => type === 'PodResizeInProgress');
+  resize(client, 'hog', { requests: { memory: '30Mi' }, limits: { cpu: '2', memory: '30Mi' } });
+  expect(progress()).toMatchObject({
+    status: 'True',
+    reason: 'Error',
+    message: expect.stringMatching(
+      /^cannot decrease memory limits: .*"c" memory limit \(31457280\) below current usage/,
+    ),
+  });
+  expect(containerOf(client, 'hog')?.resources).toMatchObject({ limits: { cpu: '4', memory: '100Mi' } });
+  client.run(60);
+  expect(progress()).toBeUndefined();
+  expect(containerOf(client, 'hog')).toMatchObject({
+    restartCount: 0,
+    resources: { limits: { cpu: '2', memory: '30Mi' } },
+  });
+});
+
+test('a new resize to a limit that fits replaces the refused one', () => {
+  const client = new ClusterClient(bootedCluster());
+  client.post(PODS, podOn1('web', '100m'));
+  client.run(15);
+  const limitAfter = (memory: string): unknown => {
+    resize(client, 'web', { requests: { memory }, limits: { memory } });
+    return containerOf(client, 'web')?.resources;
+  };
+  expect(limitAfter('1Mi')).toMatchObject({ limits: { memory: '100Mi' } });
+  expect(limitAfter('50Mi')).toMatchObject({ limits: { memory: '50Mi' } });
+});

@@ -1,8 +1,6 @@
 // Changes the resources of running containers. A pod keeps its present resources until its node can give it the new
 // ones.
 // Models pkg/kubelet/allocation/allocation_manager.go, and computePodResizeAction of pkg/kubelet/kuberuntime.
-// Simplified: a memory limit is lowered even below the container's present use. Upstream waits until the use has
-// fallen.
 import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
@@ -12,6 +10,7 @@ import type { ResourceRequirements } from '../../../api/shared/quantities/resour
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
+import { containerStats } from '../runtime/container-stats.ts';
 import type { ContainerResources, CriContainer } from '../runtime/cri.ts';
 import { resourcesShort } from './admission.ts';
 import { containerResources } from './container-config.ts';
@@ -41,7 +40,7 @@ export function allocate(kubelet: Kubelet, worker: PodWorker, wanted: Pod, ctx: 
     );
   }
   if (pending === undefined) {
-    worker.resizing = true;
+    worker.resizing = { from: worker.resizing?.from ?? present };
     return wanted;
   }
   if (isNew) note(worker, 'pendingResizes', pending);
@@ -152,12 +151,23 @@ export function resizeOf(container: Container, running: CriContainer): { readonl
   return { restarts: (cpuChanges && mustRestart('cpu')) || (memoryChanges && mustRestart('memory')) };
 }
 
-/** Gives running containers their new resources, if they need no restart for that. */
+/**
+ * Gives running containers their new resources, if they need no restart for that. Nothing changes while one of them
+ * uses more memory than its new limit.
+ */
 export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<void> {
+  const { from = worker.pod, error: lastError } = worker.resizing ?? {};
+  const error = memoryError(kubelet, worker);
+  worker.resizing = error === undefined ? { from } : { from, error };
+  if (error !== undefined) {
+    const message = resizeMessage('error', worker.pod, kubelet.release, error);
+    if (lastError === undefined && kubelet.release.has('ResizeProgressEvents'))
+      kubelet.recorder.event(ctx, worker.pod, 'Warning', 'ResizeError', message);
+    return;
+  }
   let isComplete = true;
   for (const running of kubelet.cache.get(worker.uid).containers) {
-    const own = resizableContainers(worker.pod, kubelet.release).find(({ name }) => name === running.name);
-    const container = own && withPodLimits(own, worker.pod.spec);
+    const container = resizedContainer(worker.pod, running, kubelet.release);
     const change = container && running.state === 'running' ? resizeOf(container, running) : undefined;
     if (change === undefined || container === undefined) continue;
     if (change.restarts) {
@@ -174,7 +184,7 @@ export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Cont
     else isComplete = false;
   }
   if (!isComplete) return;
-  worker.resizing = false;
+  worker.resizing = undefined;
   kubelet.recorder.event(
     ctx,
     worker.pod,
@@ -184,6 +194,27 @@ export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Cont
   );
   kubelet.lifecycle.mark(worker.uid, ctx);
   retryResizes(kubelet, ctx);
+}
+
+function resizedContainer(pod: Pod, running: CriContainer, release: Release): Container | undefined {
+  const own = resizableContainers(pod, release).find(({ name }) => name === running.name);
+  return own && withPodLimits(own, pod.spec);
+}
+
+/** Models validateMemoryResizeAction. Simplified: it checks each container, but not the sum of the pod. */
+function memoryError({ cache, release, sim }: Kubelet, { pod, uid }: PodWorker): string | undefined {
+  const stats = containerStats(sim.machine);
+  const errors = cache.get(uid).containers.flatMap((running) => {
+    const container = resizedContainer(pod, running, release);
+    const used = stats.find(({ containerId }) => containerId === running.id)?.memoryBytes;
+    if (container === undefined || used === undefined || resizeOf(container, running)?.restarts !== false) return [];
+    const { memoryLimitBytes: limit = Infinity } = containerResources(container);
+    const isLowered = limit < (running.config?.memoryLimitBytes ?? Infinity);
+    if (!isLowered || used < limit) return [];
+    return `attempting to set container "${running.name}" memory limit (${limit}) below current usage (${used})`;
+  });
+  if (errors.length === 0) return undefined;
+  return `cannot decrease memory limits: ${errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`}`;
 }
 
 const AMOUNTS: readonly (readonly [

@@ -122,6 +122,10 @@ function* advance(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan>
   }
   if (actions.kill.length > 0) yield* killContainers(kubelet, worker, actions, ctx);
   if (worker.resizing && actions.kill.length === 0) yield* resizeContainers(kubelet, worker, ctx);
+  if (worker.resizing?.error !== undefined) {
+    reportStatus(kubelet, worker, ctx);
+    retry(kubelet, worker, RETRY_MS, ctx);
+  }
   if (actions.start.length === 0) return STEADY;
   return yield* startContainers(kubelet, worker, actions, isInterrupted, ctx);
 }
@@ -135,7 +139,7 @@ function actionsFor({ cache, sim }: Kubelet, worker: PodWorker): PodActions {
     isStarted: (container) => isStarted(worker, container),
     hasCompletedBefore: ({ name }) => hasCompletedBefore(sim.machine, worker.uid, name),
     restartsToResize: (container, running) =>
-      worker.resizing && resizeOf(withPodLimits(container, worker.pod.spec), running)?.restarts === true,
+      worker.resizing !== undefined && resizeOf(withPodLimits(container, worker.pod.spec), running)?.restarts === true,
   });
   return withProbeRestarts(worker.pod, planned);
 }

@@ -16,7 +16,7 @@ import { deadlineExceeded, isPastDeadline } from './active-deadline.ts';
 import { containerStatus, type ContainerVerdicts, type WaitingReason } from './container-status.ts';
 import { ephemeralStatuses } from './ephemeral-containers.ts';
 import { resourceSums } from './pod-level-resources.ts';
-import type { PendingResize, Refusal } from './refusals.ts';
+import type { PendingResize, ResizeInProgress, Refusal } from './refusals.ts';
 import { newestSandbox, readySandbox, type RuntimePod } from './pod-cache.ts';
 import { emptyMap } from './rare-map.ts';
 import { containersToRemove, withRemovedInstance } from './restart-all.ts';
@@ -38,7 +38,7 @@ export interface PodStatusInputs {
   readonly rejected?: Refusal | undefined;
   readonly resize: PendingResize | undefined;
   /** The containers do not have their new resources yet. */
-  readonly resizing: boolean;
+  readonly resizing: ResizeInProgress | undefined;
   readonly hostIp: string;
   readonly runtimeName: string;
   readonly now: Now;
@@ -62,7 +62,7 @@ export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
     restartPolicy: spec.restartPolicy ?? 'Always',
   };
   const statusOf = (container: Container, init: boolean): ContainerStatus => {
-    const found = containerStatus(container, common, init);
+    const found = withActualResources(containerStatus(container, common, init), inputs.resizing);
     const last = (init ? previous.initContainerStatuses : previous.containerStatuses)?.find(
       ({ name }) => name === container.name,
     );
@@ -119,6 +119,14 @@ export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
   if (evicted !== undefined && inputs.terminal) Object.assign(status, { reason: 'Evicted', message: evicted });
   if (rejected !== undefined && inputs.terminal) Object.assign(status, rejection(rejected));
   return status;
+}
+
+/** After a resize has failed, a running container still has its old resources. */
+function withActualResources(status: ContainerStatus, resizing: ResizeInProgress | undefined): ContainerStatus {
+  if (resizing?.error === undefined || status.state?.running === undefined) return status;
+  const { containers, initContainers = [] } = resizing.from.spec;
+  const before = [...containers, ...initContainers].find(({ name }) => name === status.name);
+  return { ...status, resources: before?.resources ?? {} };
 }
 
 /** A container that the runtime does not have keeps its count, as in convertToAPIContainerStatuses. */
@@ -233,7 +241,7 @@ interface ConditionInputs {
   readonly now: Now;
   readonly evicted: string | undefined;
   readonly resize: PendingResize | undefined;
-  readonly resizing: boolean;
+  readonly resizing: ResizeInProgress | undefined;
 }
 
 function conditionsOf(inputs: ConditionInputs): readonly Condition[] {
@@ -270,7 +278,7 @@ function conditionsOf(inputs: ConditionInputs): readonly Condition[] {
   if (canRestartAll(pod.spec)) addRestartingAll(inputs, add);
   if (inputs.evicted !== undefined) add('DisruptionTarget', true, 'TerminationByKubelet', inputs.evicted);
   if (inputs.resize !== undefined) add('PodResizePending', true, inputs.resize.reason, inputs.resize.message);
-  if (inputs.resizing) add('PodResizeInProgress', true);
+  if (inputs.resizing) add('PodResizeInProgress', true, inputs.resizing.error && 'Error', inputs.resizing.error);
   for (const condition of previous.conditions ?? []) {
     if (condition.type.startsWith('PodResize')) continue;
     // Other components own the conditions of readiness gates and disruptions.

@@ -1,4 +1,5 @@
 // Why a kubelet does not run a pod, or does not give it new resources.
+import type { Pod } from '../../../api/core/pod/types.ts';
 
 export interface Refusal {
   readonly reason: string;
@@ -15,4 +16,12 @@ export interface Eviction {
   /** What the node lacks. Undefined if the pod has exceeded a storage limit of its own. */
   readonly resource: 'memory' | 'ephemeral-storage' | 'pids' | undefined;
   readonly graceMs: number;
+}
+
+/** A resize that the node has accepted, but has not carried out yet. */
+export interface ResizeInProgress {
+  /** The pod with the resources that its containers had before. */
+  readonly from: Pod;
+  /** Why the last attempt has changed nothing. */
+  readonly error?: string;
 }
