@@ -291,3 +291,70 @@ describe('a page from the files', () => {
     expect((await changed(page('site') + moved, ['page-changed:orders'])).outcome).toBe('passed');
   });
 });
+
+describe('the page of a known image', () => {
+  const HTTPD = 'httpd:2.4';
+  const WHOAMI = 'traefik/whoami:v1.10';
+  const turned = service({ app: '«orders|cart»' });
+  const pair = (first: string, second: string): string =>
+    workload({ image: first }) + workload({ name: 'cart', image: second });
+  const configured = (name: string, folder: string, data: string): string =>
+    manifest('v1 ConfigMap', name, `data: {${data}}`) +
+    workload({
+      name,
+      image: KNOWN,
+      main: `volumeMounts: [{name: a, mountPath: ${folder}}]`,
+      pod: `volumes: [{name: a, configMap: {name: ${name}}}]`,
+    });
+  const ingress = manifest(
+    'networking.k8s.io/v1 Ingress',
+    'orders',
+    'spec: {ingressClassName: nginx, rules: [{host: shop.test, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: «orders|cart», port: {number: 80}}}}]}}]}',
+  );
+  const withSidecar = (image: string): string =>
+    workload({ image: KNOWN, main: `${PORT}}, {name: side, image: "${image}", ports: [{containerPort: 8080}]` }) +
+    service({ targetPort: '«80|8080»' });
+
+  test.each([
+    ['the Service turns to another known image', pair(KNOWN, HTTPD) + turned],
+    ['the Service turns to an unknown image', pair(KNOWN, UNKNOWN) + turned],
+    ["it has the pod's name, and the Service turns to another image", pair(WHOAMI, HTTPD) + turned],
+    [
+      'the Service turns to another site on the same image',
+      workload({ image: KNOWN }) + configured('cart', '/usr/share/nginx/html', 'index.html: Cart') + turned,
+    ],
+    ['the Ingress turns to another Service', pair(KNOWN, HTTPD) + service() + service({ name: 'cart' }) + ingress],
+    ['the Service turns to a known sidecar', withSidecar('gcr.io/google-samples/hello-app:1.0')],
+  ])('fails the change if %s', async (_, text) => {
+    const { lines } = await changed(text);
+    expect(lines.filter((line) => line.startsWith('!'))).toEqual(['!fails-now page-changed orders']);
+  });
+
+  test.each([
+    ['its image gets a new tag', workload({ image: 'traefik/whoami:«v1.10|v1.11»' }) + service()],
+    ['its workload gets another image', workload({ image: `«${KNOWN}|${HTTPD}»` }) + service()],
+    ['the Service turns from blue to green', pair(WHOAMI, 'traefik/whoami:v1.11') + turned],
+    ['an unknown sidecar may pass it on', withSidecar(UNKNOWN)],
+    [
+      'a proxy passes it on',
+      workload({ image: WHOAMI }) +
+        service({ name: 'inner', app: 'orders' }) +
+        configured(
+          'cart',
+          '/etc/nginx/conf.d',
+          'a.conf: "server { listen 80; location / { proxy_pass http://inner; } }"',
+        ) +
+        turned,
+    ],
+  ])('stops nothing if %s', async (_, text) => {
+    const { outcome, lines } = await changed(text);
+    expect(outcome, lines.join()).toBe('passed');
+  });
+
+  test('is not lost if another image gets only some of the requests', async () => {
+    const canary = workload({ name: 'canary', image: HTTPD, labels: 'tier: web', spec: 'replicas: 3' });
+    const shared = service().replace('app: orders', 'tier: web');
+    const { lines } = await changed(`${workload({ image: WHOAMI, labels: 'tier: web' })}«|${canary}»${shared}`);
+    expect(lines).toEqual(['may-fail backends-mixed orders', 'created new canary']);
+  });
+});

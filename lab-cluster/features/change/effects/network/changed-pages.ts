@@ -1,6 +1,6 @@
 // Finds the pages that visitors no longer get, although the change doesn't edit them. A lost site often still answers
-// with 200 OK. Only a page that the files contain is compared, because any other may show the time, a pod's name or the
-// server's version.
+// with 200 OK. The text is compared only if the files contain it, because any other page may show the time, a pod's name
+// or the server's version. The page of a known image is lost if another application answers in its place.
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { utf8Text } from '../../../../base/text/utf8.ts';
@@ -18,6 +18,8 @@ import { editedFields, isAltered } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import type { Asked, Rounds } from '../../watch/requests.ts';
 import { idOf, namesakeIn } from '../../watch/snapshot.ts';
+import { pageServerOf } from './page-server.ts';
+import { isWorse } from './worse-answers.ts';
 
 /**
  * A text that a container is given. `slot` is the file's path, the variable's name, or the place in the command line.
@@ -28,6 +30,12 @@ interface Given {
   readonly source: KubeObject;
 }
 
+interface LostPage {
+  /** The object that has the page, or whose image has it. */
+  readonly source: KubeObject;
+  readonly isIn: (answer: Answer) => boolean;
+}
+
 /** So many requests almost surely reach a backend that gets a tenth of them. */
 const MAX_TRIES = 50;
 
@@ -36,9 +44,11 @@ export function changedPages(observed: Observed, { before, after, restarted }: R
   for (const [probe, old] of before) {
     const now = restarted.get(probe);
     if (probe.type !== 'entrance' || now === undefined) continue;
-    const source = sourceOfLostPage(old, now, observed);
-    if (source === undefined || findings.has(source) || isStillServed(pageOf(old), now, observed)) continue;
-    const isLater = pageOf(after.get(probe) ?? now) === pageOf(old);
+    if (!hasOtherPage(old, now, observed)) continue;
+    const page = lostPageOfFiles(old, observed) ?? lostPageOfImage(old, now, observed);
+    if (page === undefined || findings.has(page.source) || isStillServed(page, now, observed)) continue;
+    const { source } = page;
+    const isLater = page.isIn(after.get(probe) ?? now);
     const lost = `${titleOf(probe.object)} no longer shows the page from ${titleOf(source)}${isLater ? ' once its pods restart' : ''}`;
     findings.set(source, {
       kind: isLater ? 'fails-at-restart' : 'fails-now',
@@ -56,20 +66,17 @@ export function changedPages(observed: Observed, { before, after, restarted }: R
   return [...findings.values()];
 }
 
-/**
- * The object that has the old page. Undefined if the page is the same, the files never had it, or the change edits it.
- */
-function sourceOfLostPage(
-  old: Asked,
-  now: Asked,
-  { before, after, previous, next, successors }: Observed,
-): KubeObject | undefined {
-  const oldPage = pageOf(old);
+/** Whether both answers are good, and the new one has a page that the change doesn't bring. */
+function hasOtherPage(old: Asked, now: Asked, { previous, next }: Observed): boolean {
   const newPage = pageOf(now);
-  // A bare number, such as a counter, is in any file by chance.
-  if (gradeOf(old) !== 'good' || gradeOf(now) !== 'good' || oldPage === newPage || !/\p{L}/u.test(oldPage))
-    return undefined;
-  if (countIn(next.model, newPage) > countIn(previous.model, newPage)) return undefined;
+  if (gradeOf(old) !== 'good' || gradeOf(now) !== 'good' || pageOf(old) === newPage) return false;
+  return countIn(next.model, newPage) <= countIn(previous.model, newPage);
+}
+
+/** Undefined if the files never had the old page, or the change edits it. */
+function lostPageOfFiles(old: Asked, { before, after, previous, next, successors }: Observed): LostPage | undefined {
+  const oldPage = pageOf(old);
+  if (!hasWords(oldPage)) return undefined;
   const way = objectsBehind(old.probe.object, before.model).map(idOf);
   for (const [server, successor] of successors) {
     const given = givenTo(server, before.model).find(({ content }) => content.includes(oldPage));
@@ -78,16 +85,43 @@ function sourceOfLostPage(
       continue;
     const isFilled = givenTo(successor, after.model).some(({ slot }) => slot === given.slot);
     const isRewritten = isFilled && countIn(next.model, oldPage) < countIn(previous.model, oldPage);
-    return isRewritten ? undefined : given.source;
+    return isRewritten ? undefined : { source: given.source, isIn: (answer) => pageOf(answer) === oldPage };
   }
   return undefined;
 }
 
+/** Undefined unless a known image served the old page, the change keeps that image, and another application answers. */
+function lostPageOfImage(old: Asked, now: Asked, observed: Observed): LostPage | undefined {
+  const { cluster, before, after, next, successors } = observed;
+  const server = pageServerOf(old, cluster, before.model);
+  const other = pageServerOf(now, cluster, after.model);
+  // A removed route has its own finding.
+  if (server?.isKnown !== true || other === undefined || isWorse(old.probe, old, now, observed)) return undefined;
+  const successor = [...successors].find(([{ object }]) => idOf(object) === idOf(server.object))?.[1];
+  if (successor?.containers.every((each) => repositoryOf(each) !== server.repository) === true) return undefined;
+  const isIn = (answer: Answer): boolean => {
+    const found = pageServerOf(answer, cluster, after.model);
+    if (found === undefined) return false;
+    const isSameWorkload = idOf(found.object) === idOf(successor?.object ?? server.object);
+    // An unknown sidecar may be a proxy that passes the page on.
+    if (found.repository !== server.repository) return isSameWorkload && !found.isKnown;
+    // Another workload with the same image is a copy, such as the green of a blue, unless the files give it a page.
+    const page = pageOf(answer);
+    return isSameWorkload || page === pageOf(old) || !hasWords(page) || countIn(next.model, page) === 0;
+  };
+  return isIn(now) ? undefined : { source: server.object, isIn };
+}
+
+/** A bare number, such as a counter, is in any file by chance. */
+function hasWords(page: string): boolean {
+  return /\p{L}/u.test(page);
+}
+
 /** A canary may have answered this time. */
-function isStillServed(page: string, { probe }: Asked, { cluster }: Observed): boolean {
+function isStillServed({ isIn }: LostPage, { probe }: Asked, { cluster }: Observed): boolean {
   for (let tries = 0; tries < MAX_TRIES; tries++) {
     const answer = ask(cluster, [probe]).get(probe);
-    if (answer !== undefined && pageOf(answer) === page) return true;
+    if (answer !== undefined && isIn(answer)) return true;
   }
   return false;
 }
