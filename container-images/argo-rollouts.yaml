@@ -1,6 +1,7 @@
 # Argo Rollouts' controller: runs a ReplicaSet for the pod template of each Rollout.
 image: quay.io/argoproj/argo-rollouts
 sizeMB: 45
+healthPorts: [8080, 8090]
 startTime: 400ms
 memory: 25Mi
 contents: none

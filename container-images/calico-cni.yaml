@@ -4,5 +4,6 @@ aliases: [quay.io/calico/cni]
 sizeMB: 70
 component: calico-cni
 ports: []
+healthPorts: []
 startTime: 200ms
 executables: [/opt/cni/bin/install, /opt/cni/bin/calico-ipam]

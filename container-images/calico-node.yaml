@@ -4,6 +4,7 @@ aliases: [quay.io/calico/node]
 sizeMB: 150
 component: calico-node
 ports: [9099]
+healthPorts: []
 startTime: 500ms
 memory: 120Mi
 executables: [/usr/sbin/start_runit]

@@ -1,6 +1,7 @@
 # cert-manager's injector: copies the authority of a Certificate or Secret into the objects whose annotations ask for it.
 image: quay.io/jetstack/cert-manager-cainjector
 sizeMB: 17
+healthPorts: [9402]
 startTime: 300ms
 memory: 25Mi
 contents: none

@@ -1,6 +1,7 @@
 # cert-manager's controller: checks issuers, and turns each Certificate into a CertificateRequest and then into a Secret.
 image: quay.io/jetstack/cert-manager-controller
 sizeMB: 24
+healthPorts: [9402, 9403]
 startTime: 300ms
 memory: 25Mi
 contents: none

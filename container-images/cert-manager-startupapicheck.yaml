@@ -3,6 +3,7 @@ image: quay.io/jetstack/cert-manager-startupapicheck
 aliases: [quay.io/jetstack/cert-manager-ctl]
 sizeMB: 14
 ports: []
+healthPorts: []
 startTime: 50ms
 contents: none
 executables: [/startupapicheck]

@@ -1,6 +1,7 @@
 # cert-manager's webhook. It keeps its own authority in a Secret, from which the injector takes it.
 image: quay.io/jetstack/cert-manager-webhook
 sizeMB: 20
+healthPorts: [6080, 9402]
 startTime: 300ms
 memory: 15Mi
 contents: none

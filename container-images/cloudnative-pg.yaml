@@ -1,6 +1,7 @@
 # CloudNativePG's operator: runs the pods, Services and credentials of each PostgreSQL Cluster.
 image: ghcr.io/cloudnative-pg/cloudnative-pg
 sizeMB: 35
+healthPorts: [8080, 9443]
 startTime: 400ms
 memory: 30Mi
 contents: none

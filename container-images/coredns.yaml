@@ -7,6 +7,7 @@ sizeMB: 21
 component: coredns
 ports: [53, 8080, 8181, 9153]
 configuredBy: [/etc/coredns]
+healthPorts: []
 startTime: 10ms
 memory: 12Mi
 stop: { after: 5s }

@@ -4,6 +4,7 @@ sizeMB: 60
 component: dra-example-driver
 onlyWith: dra-example-kubeletplugin
 ports: [51515]
+healthPorts: []
 startTime: 200ms
 memory: 12Mi
 contents: busybox

@@ -4,6 +4,7 @@ aliases: [envoyproxy/gateway-dev]
 sizeMB: 70
 component: gateway-controller
 ports: [8081]
+healthPorts: [19001, 19002]
 startTime: 300ms
 memory: 40Mi
 stop: { after: 50ms }

@@ -7,6 +7,7 @@ server: [etcd]
 component: etcd
 ports: [2379, 2380, 2381]
 configuredBy: [ETCD_LISTEN_CLIENT_URLS, ETCD_DATA_DIR]
+healthPorts: []
 startTime: 400ms
 memory: 20Mi
 stop: { after: 100ms }

@@ -2,6 +2,7 @@
 image: ghcr.io/external-secrets/external-secrets
 aliases: [oci.external-secrets.io/external-secrets/external-secrets]
 sizeMB: 60
+healthPorts: [8080, 8081, 8082]
 startTime: 400ms
 memory: 30Mi
 contents: none

@@ -5,6 +5,7 @@ sizeMB: 33
 component: flannel
 onlyWith: --kube-subnet-mgr
 ports: []
+healthPorts: []
 startTime: 200ms
 memory: 14Mi
 contents: busybox

@@ -1,6 +1,7 @@
 # OPA Gatekeeper. It creates the certificate of its webhook, for which a Job of its chart waits.
 image: openpolicyagent/gatekeeper
 sizeMB: 35
+healthPorts: [8888, 9090]
 startTime: 400ms
 memory: 30Mi
 contents: none

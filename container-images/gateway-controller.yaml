@@ -5,6 +5,7 @@ tags:
 sizeMB: 12
 component: gateway-controller
 ports: [8081]
+healthPorts: []
 startTime: 300ms
 memory: 40Mi
 stop: { after: 50ms }

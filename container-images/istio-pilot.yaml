@@ -4,6 +4,7 @@ aliases: [gcr.io/istio-release/pilot, gcr.io/istio-testing/pilot, registry.istio
 sizeMB: 80
 component: gateway-controller
 ports: [8080]
+healthPorts: [15014]
 startTime: 300ms
 memory: 40Mi
 stop: { after: 50ms }

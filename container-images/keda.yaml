@@ -1,6 +1,7 @@
 # KEDA's operator: creates the certificates of its other pods, and a HorizontalPodAutoscaler for each ScaledObject.
 image: ghcr.io/kedacore/keda
 sizeMB: 50
+healthPorts: [8080, 8081]
 startTime: 400ms
 memory: 30Mi
 contents: none

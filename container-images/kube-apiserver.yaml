@@ -8,6 +8,7 @@ sizeMB: 28
 component: kube-apiserver
 ports: [6443]
 tlsPorts: [6443]
+healthPorts: []
 startTime: 1400ms
 memory: 200Mi
 stop: { after: 100ms }

@@ -8,6 +8,7 @@ sizeMB: 23
 component: kube-controller-manager
 ports: [10257]
 tlsPorts: [10257]
+healthPorts: []
 startTime: 600ms
 memory: 50Mi
 stop: { after: 100ms }

@@ -6,6 +6,7 @@ tags:
 sizeMB: 26
 component: kube-proxy
 ports: [10249, 10256]
+healthPorts: []
 startTime: 300ms
 memory: 14Mi
 contents: debian

@@ -8,6 +8,7 @@ sizeMB: 17
 component: kube-scheduler
 ports: [10259]
 tlsPorts: [10259]
+healthPorts: []
 startTime: 500ms
 memory: 20Mi
 stop: { after: 100ms }

@@ -7,6 +7,7 @@ tags:
 sizeMB: 26
 component: metallb-controller
 ports: [7472]
+healthPorts: [17472]
 startTime: 100ms
 memory: 20Mi
 stop: { after: 50ms }

@@ -7,6 +7,7 @@ sizeMB: 22
 component: metrics-server
 ports: [10250]
 tlsPorts: [10250]
+healthPorts: [443]
 startTime: 400ms
 memory: 18Mi
 contents: none

@@ -3,6 +3,7 @@ image: ghcr.io/nginx/nginx-gateway-fabric
 sizeMB: 30
 component: gateway-controller
 ports: [8081]
+healthPorts: [9113]
 startTime: 300ms
 memory: 40Mi
 stop: { after: 50ms }

@@ -2,6 +2,7 @@
 image: quay.io/prometheus-operator/prometheus-operator
 aliases: [quay.io/coreos/prometheus-operator, ghcr.io/prometheus-operator/prometheus-operator]
 sizeMB: 20
+healthPorts: [8080]
 startTime: 300ms
 memory: 20Mi
 contents: busybox

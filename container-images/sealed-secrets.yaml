@@ -2,6 +2,7 @@
 image: bitnami/sealed-secrets-controller
 aliases: [ghcr.io/bitnami-labs/sealed-secrets-controller]
 sizeMB: 15
+healthPorts: [8080, 8081]
 startTime: 300ms
 memory: 15Mi
 contents: none

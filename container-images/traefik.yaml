@@ -42,6 +42,7 @@ component: gateway-controller
 ports: [80, 8080]
 configuredBy: [/etc/traefik, TRAEFIK_PROVIDERS_KUBERNETESINGRESS]
 env: { CONTROLLER_RELEASE: "{version}" }
+healthPorts: []
 startTime: 300ms
 memory: 20Mi
 executables: [traefik, /entrypoint.sh]

@@ -57,6 +57,11 @@ export interface ImageDefinition {
   readonly extraPullMs: number;
   /** Absent: the program listens on the ports that the pod declares. */
   readonly ports?: readonly number[];
+  /**
+   * The further ports on which a controller answers probes by default. Absent: they are unknown, so kubelab guesses
+   * that the pod's probes are right.
+   */
+  readonly healthPorts?: readonly number[];
   /** The `ports` that expect TLS. */
   readonly tlsPorts: readonly number[];
   /** `tcp`: the program does not speak HTTP. */

@@ -97,6 +97,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
     ...(file.has('describedTags') && { describedTags: file.requiredTexts('describedTags') }),
     ...(sizeMB === undefined ? {} : { sizeBytes: sizeMB * MB }),
     ...(ports === undefined ? {} : { ports }),
+    ...(file.has('healthPorts') && { healthPorts: file.ports('healthPorts') }),
     ...(page === undefined ? {} : { page }),
     ...(requestLog === undefined ? {} : { requestLog }),
     ...(server === undefined ? {} : { server }),

@@ -8,6 +8,8 @@ export type StartGap =
   | Unsimulated
   | ({ readonly type: 'image' } & ImageGap)
   | { readonly type: 'undescribed-tag' }
+  /** A controller listens on these only because its probes ask there. */
+  | { readonly type: 'guessed-ports'; readonly ports: readonly number[] }
   /** The real program reads these, and the simulated one doesn't. */
   | { readonly type: 'unread-files'; readonly paths: readonly string[] }
   | { readonly type: 'unread-variables'; readonly names: readonly string[] }

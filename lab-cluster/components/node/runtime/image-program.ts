@@ -5,10 +5,9 @@ import { isConfigured, isWithin } from '../images/configured-by.ts';
 import type { FileState, ImageDefinition, ImageExit } from '../images/image-definition.ts';
 import { keepsRunning } from '../images/keeps-running.ts';
 import { versionOf } from '../images/versions.ts';
-import { USUAL_PORTS } from '../images/unlisted-image.ts';
 import type { ContainerConfig } from './cri.ts';
 import type { Print, Program } from './program.ts';
-import { confirmedProbePorts, placeholderPorts } from './start/placeholder-ports.ts';
+import { confirmedProbePorts, guessedProbePorts, placeholderPorts, usualPortsOf } from './start/placeholder-ports.ts';
 
 /** `options` are the arguments that the pod passes to the program. */
 export function imageProgram(image: ImageDefinition, config: ContainerConfig, options: readonly string[]): Program {
@@ -36,7 +35,9 @@ export function imageProgram(image: ImageDefinition, config: ContainerConfig, op
       isPlaceholder: true,
       ...placeholderPorts(image, config, options),
     };
-  if (!hasOwnFiles || image.ports === undefined) return servingProgram(image, texts, portsOf(image, config), prints);
+  const isHealthProbed = config.probedPorts?.some((port) => image.healthPorts?.includes(port)) === true;
+  if (!hasOwnFiles || image.ports === undefined || isHealthProbed)
+    return servingProgram(image, texts, portsOf(image, config), prints);
   let server = texts.servers.get(prints);
   if (server === undefined) texts.servers.set(prints, (server = servingProgram(image, texts, image.ports, prints)));
   return server;
@@ -157,7 +158,8 @@ function writeError({ writes, user }: ImageDefinition, config: ContainerConfig):
  */
 function portsOf(image: ImageDefinition, config: ContainerConfig): readonly number[] {
   const declared = config.exposedPorts ?? config.ports;
-  const isGuessed = image.ports === undefined && declared.length === 0 && config.hasOwnNetwork === true;
-  const own = isGuessed ? USUAL_PORTS : (image.ports ?? []);
-  return [...new Set([...own, ...declared, ...confirmedProbePorts(image, config)])];
+  const own = image.ports ?? usualPortsOf(image, config);
+  return [
+    ...new Set([...own, ...declared, ...confirmedProbePorts(image, config), ...guessedProbePorts(image, config)]),
+  ];
 }

@@ -16,7 +16,7 @@ export type Assumed = Pick<Assumption, 'name' | 'facts' | 'text' | 'summary' | '
 /** Many programs need more time to start. */
 const SHORT_START_S = 60;
 
-/** The options that no program has parsed, and the tags that no image file describes. */
+/** The options that no program has parsed, the tags that no image file describes, and the guessed health ports. */
 export function uncheckedSettings(pod: Pod, source: WhySource): readonly Assumed[] {
   return (source.evidence?.(pod) ?? []).flatMap(({ name, gaps }) => {
     const image = containerNamed(pod, name)?.image;
@@ -26,6 +26,9 @@ export function uncheckedSettings(pod: Pod, source: WhySource): readonly Assumed
       assumed.push({ name: 'ignored-setting', ...runAssumptions.unreadSettings({ image, options }) });
     if (gaps.some(({ type }) => type === 'undescribed-tag'))
       assumed.push({ name: 'undescribed-tag', ...runAssumptions.otherTag({ image }) });
+    const guessed = gaps.find((gap) => gap.type === 'guessed-ports');
+    if (guessed !== undefined)
+      assumed.push({ name: 'ignored-setting', ...runAssumptions.guessedPorts({ image, ports: guessed.ports }) });
     return assumed;
   });
 }

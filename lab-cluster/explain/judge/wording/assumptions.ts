@@ -42,6 +42,10 @@ export const runAssumptions = defineAssumptions({
     text: `kubelab knows only other tags of ${image}, and assumes that this one behaves like them`,
     next: DESCRIBE_IMAGE,
   }),
+  guessedPorts: ({ image, ports }: OfImage<{ ports: readonly number[] }>) => ({
+    text: `kubelab can't tell where ${image} answers probes, and assumes that it listens on port ${ports.join(' and port ')}`,
+    next: 'If it does listen there, declare that port in the container',
+  }),
   unreadSettings({
     image,
     ...unread

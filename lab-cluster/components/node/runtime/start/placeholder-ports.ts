@@ -2,6 +2,7 @@
 // evidence.
 import type { PortSource } from '../../../../unix/unsimulated.ts';
 import { agreesWithPorts } from '../../images/built/project-ports.ts';
+import { isConfigured } from '../../images/configured-by.ts';
 import { evidentPorts } from '../../images/evident-ports.ts';
 import type { ImageDefinition, ProjectImage } from '../../images/image-definition.ts';
 import { USUAL_PORTS } from '../../images/unlisted-image.ts';
@@ -23,6 +24,7 @@ const OF_ADDRESS = /PORT|ADDR|LISTEN|BIND|HOST|URL|ENDPOINT|OPT|ARGS|FLAGS/i;
 const OWN_HOST = /^(?:0\.0\.0\.0|::|localhost|127\.0\.0\.1|)$/;
 /** A port without the name of another host: `9440`, `--health=:9440` or `0.0.0.0:9440`. */
 const OWN_PORT = /(?<=^|[\s=])(?:(?:https?:\/\/)?(?:0\.0\.0\.0|\[::\]|[*+])?:)?(\d{2,5})(?=$|[\s;,"'])/g;
+const CONFIG_OPTION = /^--?conf(?:ig(?:-?file|-path)?)?(?:=|$)/i;
 const MAX_PORT = 65_535;
 
 /** `options` are the arguments that the pod passes to the program. */
@@ -48,17 +50,35 @@ export function placeholderPorts(
   };
 }
 
-/** The probed ports that the container's command line or variables name too. */
-export function confirmedProbePorts(
-  { component, operator }: ImageDefinition,
-  config: ContainerConfig,
-): readonly number[] {
+/** The probed ports that the image file, or the container's command line or variables, name too. */
+export function confirmedProbePorts({ healthPorts = [] }: ImageDefinition, config: ContainerConfig): readonly number[] {
   const { probedPorts = [] } = config;
-  // Simplified: the image files of controllers don't list their health ports, so these listen wherever their manifests
-  // probe them.
-  if (probedPorts.length === 0 || component !== undefined || operator !== undefined) return probedPorts;
-  const named = portsInSettings(config);
+  if (probedPorts.length === 0) return probedPorts;
+  const named = [...healthPorts, ...portsInSettings(config)];
   return probedPorts.filter((port) => named.includes(port));
+}
+
+/**
+ * The probed ports of a controller that nothing confirms, and nothing rules out: its image file doesn't list its health
+ * ports, or a setting that kubelab doesn't read may move them. Simplified: they are open, and recorded as a guess.
+ */
+export function guessedProbePorts(image: ImageDefinition, config: ContainerConfig): readonly number[] {
+  const { probedPorts = [], command, args } = config;
+  if (probedPorts.length === 0 || (image.component ?? image.operator) === undefined) return [];
+  const confirmed = [...(image.ports ?? []), ...config.ports, ...confirmedProbePorts(image, config)];
+  const words = [...command, ...args];
+  const hasConfigFile = isConfigured(image, config, []) || words.some((word) => CONFIG_OPTION.test(word));
+  const isUnknown = image.healthPorts === undefined || hasConfigFile;
+  const usual = usualPortsOf(image, config);
+  const mayBeOpen = (port: number): boolean =>
+    isUnknown || usual.includes(port) || words.some((word) => word.endsWith(`:${port}`));
+  return [...new Set(probedPorts)].filter((port) => !confirmed.includes(port) && mayBeOpen(port));
+}
+
+/** A known image gets the usual web ports if neither its file nor its container names a port. */
+export function usualPortsOf({ ports }: ImageDefinition, config: ContainerConfig): readonly number[] {
+  const declared = config.exposedPorts ?? config.ports;
+  return ports === undefined && declared.length === 0 && config.hasOwnNetwork === true ? USUAL_PORTS : [];
 }
 
 function choosePorts({ ports: described, project }: ImageDefinition, config: ContainerConfig): ChosenPorts {

@@ -12,6 +12,7 @@ import { type EntryPoint, isShell } from '../entry-point.ts';
 import type { StartGap } from '../gap-types.ts';
 import { namedCommands } from '../named-commands.ts';
 import { placeholderFact } from '../program.ts';
+import { guessedProbePorts } from './placeholder-ports.ts';
 import { isOwnProgram } from './start-entry.ts';
 import { unreadSettings } from './unread-settings.ts';
 import { runtimeNeeds, untestedNeeds } from './untested-needs.ts';
@@ -61,6 +62,7 @@ function* ofProgram(image: ImageDefinition, config: ContainerConfig, entry: Entr
     yield* unparsedOptions(image, config, entry);
     yield* undescribedTag(image, config);
   }
+  yield* guessedPorts(image, config, entry);
   if (!hasBuiltInProgram(image) || !leadsToOwnProgram(image, entry)) return yield* runtimeNeeds(config);
   yield* unreadSettings(image, config);
   yield* untestedNeeds(image, config);
@@ -87,6 +89,13 @@ function unparsedOptions(image: ImageDefinition, config: ContainerConfig, { argv
   const scripts = JSON.stringify([image.files, image.routes]);
   const names = [...new Set(given)].filter((option) => !scripts.includes(option));
   return names.length === 0 ? [] : [skippedOptionsFact(server === 'sh' ? config.image : server, names)];
+}
+
+function guessedPorts(image: ImageDefinition, config: ContainerConfig, { program }: EntryPoint): readonly StartGap[] {
+  // A simulated server opens the ports that its own settings name.
+  if (program === undefined && image.server !== undefined) return [];
+  const ports = guessedProbePorts(image, config).filter((port) => program?.ports.includes(port) !== false);
+  return ports.length === 0 ? [] : [{ type: 'guessed-ports', ports }];
 }
 
 function undescribedTag({ describedTags, built }: ImageDefinition, config: ContainerConfig): readonly StartGap[] {

@@ -201,7 +201,8 @@ function otherPort(
   const isServedBy = (one: Container): boolean =>
     one.ports?.some(({ containerPort }) => containerPort === port) === true ||
     imageOf(one, around).traits?.project?.ports.includes(port) === true ||
-    imageOf(one, around).definition?.ports?.includes(port) === true;
+    imageOf(one, around).definition?.ports?.includes(port) === true ||
+    imageOf(one, around).definition?.healthPorts?.includes(port) === true;
   if (isServedBy(container) || others.some(isServedBy)) return undefined;
   const [fixed] = fixedPortsOf(container, around) ?? [];
   if (fixed !== undefined && others.length === 0)
