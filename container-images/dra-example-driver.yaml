@@ -4,7 +4,6 @@ sizeMB: 60
 component: dra-example-driver
 onlyWith: dra-example-kubeletplugin
 ports: [51515]
-healthPorts: []
 startTime: 200ms
 memory: 12Mi
 contents: busybox

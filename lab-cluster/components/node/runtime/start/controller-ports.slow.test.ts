@@ -1,4 +1,4 @@
-// Tries controllers whose probes ask at right and wrong ports.
+// Tries controllers with probes on right and wrong ports.
 import { expect, test } from 'vitest';
 import { triedFiles } from '../../../../features/try/testing.ts';
 import type { TryReport } from '../../../../features/try/try-types.ts';
