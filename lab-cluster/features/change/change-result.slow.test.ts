@@ -351,6 +351,21 @@ describe('the page of a known image', () => {
     expect(outcome, lines.join()).toBe('passed');
   });
 
+  test('is an open question if an unknown image that calls its server now answers', async () => {
+    const proxy = workload({ name: 'cart', main: `${PORT}, env: [{name: UPSTREAM_URL, value: "http://inner"}]` });
+    const inner = service({ name: 'inner', app: 'orders' });
+    const { outcome, lines } = await changed(workload({ image: KNOWN }) + inner + proxy + turned);
+    expect(lines, lines.join()).toContain('may-fail page-changed orders');
+    expect(outcome, lines.join()).toBe('not-judged');
+  });
+
+  test('is not lost if several new workloads replace its own', async () => {
+    const replaced = `«${workload({ image: KNOWN })}|${workload({ name: 'cart' })}${workload({ name: 'api' })}»`;
+    const { lines } = await changed(replaced + turned);
+    expect(lines).toContain('created new cart');
+    expect(lines.join()).not.toContain('page-changed');
+  });
+
   test('is not lost if another image gets only some of the requests', async () => {
     const canary = workload({ name: 'canary', image: HTTPD, labels: 'tier: web', spec: 'replicas: 3' });
     const shared = service().replace('app: orders', 'tier: web');

@@ -34,6 +34,8 @@ interface LostPage {
   /** The object that has the page, or whose image has it. */
   readonly source: KubeObject;
   readonly isIn: (answer: Answer) => boolean;
+  /** The unknown program that answers now, if its settings lead to `source`. It may pass the page on. */
+  readonly possibleProxy?: KubeObject | undefined;
 }
 
 /** So many requests almost surely reach a backend that gets a tenth of them. */
@@ -47,7 +49,11 @@ export function changedPages(observed: Observed, { before, after, restarted }: R
     if (!hasOtherPage(old, now, observed)) continue;
     const page = lostPageOfFiles(old, observed) ?? lostPageOfImage(old, now, observed);
     if (page === undefined || findings.has(page.source) || isStillServed(page, now, observed)) continue;
-    const { source } = page;
+    const { source, possibleProxy } = page;
+    if (possibleProxy !== undefined) {
+      findings.set(source, proxyQuestion(now, source, possibleProxy, observed));
+      continue;
+    }
     const isLater = page.isIn(after.get(probe) ?? now);
     const lost = `${titleOf(probe.object)} no longer shows the page from ${titleOf(source)}${isLater ? ' once its pods restart' : ''}`;
     findings.set(source, {
@@ -64,6 +70,20 @@ export function changedPages(observed: Observed, { before, after, restarted }: R
     });
   }
   return [...findings.values()];
+}
+
+function proxyQuestion(now: Asked, source: KubeObject, proxy: KubeObject, observed: Observed): Finding {
+  const { object } = now.probe;
+  return {
+    kind: 'may-fail',
+    reason: 'page-changed',
+    object,
+    text: `${titleOf(object)} now leads to ${titleOf(proxy)}. kubelab can't run its image, so it can't tell whether visitors still get the page from ${titleOf(source)}.`,
+    advice: safe(`Check that ${titleOf(proxy)} passes the requests on`),
+    at: editOnItsWay(object, observed),
+    fails: false,
+    timeUs: requestOf(now).startUs,
+  };
 }
 
 /** Whether both answers are good, and the new one has a page that the change doesn't bring. */
@@ -99,6 +119,9 @@ function lostPageOfImage(old: Asked, now: Asked, observed: Observed): LostPage |
   if (server?.isKnown !== true || other === undefined || isWorse(old.probe, old, now, observed)) return undefined;
   const successor = [...successors].find(([{ object }]) => idOf(object) === idOf(server.object))?.[1];
   if (successor?.containers.every((each) => repositoryOf(each) !== server.repository) === true) return undefined;
+  const kept = successor?.object ?? namesakeIn(next, server.object);
+  // The change replaces the workload with several new ones, so none of them is its successor.
+  if (kept === undefined && namesakeIn(before, other.object) === undefined) return undefined;
   const isIn = (answer: Answer): boolean => {
     const found = pageServerOf(answer, cluster, after.model);
     if (found === undefined) return false;
@@ -109,7 +132,10 @@ function lostPageOfImage(old: Asked, now: Asked, observed: Observed): LostPage |
     const page = pageOf(answer);
     return isSameWorkload || page === pageOf(old) || !hasWords(page) || countIn(next.model, page) === 0;
   };
-  return isIn(now) ? undefined : { source: server.object, isIn };
+  if (isIn(now)) return undefined;
+  const behind = objectsBehind(namesakeIn(after, other.object) ?? other.object, after.model).map(idOf);
+  const mayBeProxy = !other.isKnown && kept !== undefined && behind.includes(idOf(kept));
+  return { source: server.object, isIn, possibleProxy: mayBeProxy ? other.object : undefined };
 }
 
 /** A bare number, such as a counter, is in any file by chance. */
