@@ -5,26 +5,6 @@ export function isEmbedded(): boolean {
   return new URLSearchParams(location.search).has('embed');
 }
 
-const STYLES = `.start button{padding:12px 24px;border:1px solid #0000;border-radius:8px;background:#0067c0;color:#fff;font:inherit;font-size:16px;font-weight:600;cursor:pointer}
-.start button:focus-visible{outline:2px solid light-dark(#0067c0,#fff);outline-offset:2px}`;
-
-/** Shows a button in the outline of the page, and resolves when the reader has clicked it. */
-export async function waitForStart(): Promise<void> {
-  const loading = document.querySelector('#loading main');
-  const create = (tag: string, textContent = ''): HTMLElement =>
-    Object.assign(document.createElement(tag), { textContent });
-  const button = create('button', 'Start the cluster');
-  const start = Object.assign(create('main'), { className: 'start' });
-  start.append(
-    create('style', STYLES),
-    button,
-    create('p', 'A simulated Kubernetes cluster runs here, in your browser. Nothing is saved.'),
-  );
-  loading?.replaceWith(start);
-  await new Promise((resolve) => button.addEventListener('click', resolve));
-  start.replaceWith(loading ?? '');
-}
-
 /** The HTML that shows a link in an article. The frame keeps its origin, because it loads its parts from there. */
 export function embedSnippet(page: string, fragment: string): string {
   const url = new URL(page);

@@ -1,6 +1,7 @@
 // Reads the files of the product from their packs, and runs the page's two programs, or says why it cannot.
 import { PACK_INDEX_ID, readPackIndex } from '../../../lab-cluster/base/text/page-packs.ts';
-import { isEmbedded, waitForStart } from '../embed/embedded.ts';
+import { isEmbedded } from '../embed/embedded.ts';
+import { waitForStart } from '../embed/start-button.ts';
 import { type ShippedFiles, scriptUrl, shippedText } from '../files/shipped-files.ts';
 
 /** Rejects with a sentence for the user. */
