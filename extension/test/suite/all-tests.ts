@@ -1,4 +1,4 @@
-// Lists the tests that run inside the extension host. They share one cluster, so the order matters.
+// Lists the tests that run inside the extension host. None depends on another.
 import { assistance } from './assistance.ts';
 import { badInput } from './bad-input.ts';
 import { separateColumns } from './columns.ts';
@@ -6,7 +6,7 @@ import { consequences } from './consequences.ts';
 import { inContainers } from './containers.ts';
 import { courseCommands } from './course.ts';
 import { customResources } from './custom-resources.ts';
-import { editing, quietAtFirst } from './editing.ts';
+import { editing } from './editing.ts';
 import { etcdKeys } from './etcd-keys.ts';
 import { keeping } from './keeping.ts';
 import { links } from './links.ts';
@@ -20,8 +20,6 @@ import { serving } from './serving.ts';
 import { time } from './time.ts';
 
 export const tests: readonly SuiteTest[] = [
-  quietAtFirst,
-  // This test closes all editors. VS Code does that without a question only while no file has unsaved changes.
   ...separateColumns,
   ...editing,
   ...running,

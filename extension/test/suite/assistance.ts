@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
 import { deploymentText } from '../manifests.ts';
-import { exported, openText, problemsOf, until } from './editor.ts';
+import { apply, exported, openText, problemsOf, until, untilLens } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';
 
 const { executeCommand } = vscode.commands;
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
-const shop = { plural: 'deployments', namespace: 'default', name: 'shop' };
+const deployment = (name: string) => ({ plural: 'deployments', namespace: 'default', name });
 const image = ['spec', 'template', 'spec', 'containers', 0, 'image'];
 const envFrom = (name: string): string =>
   `          envFrom:\n            - configMapRef:\n                name: ${name}\n`;
@@ -37,14 +37,18 @@ export async function offers(
   return new Map(items.flatMap((item) => (typeof item.label === 'string' ? [] : [[item.label.label, item] as const])));
 }
 
-async function live(path: readonly (string | number)[]): Promise<unknown> {
-  return valueAt((await exported().app.api.request({ method: 'GET', path: `${deployments}/shop` })).body, path);
+async function live(name: string, path: readonly (string | number)[]): Promise<unknown> {
+  return valueAt((await exported().app.api.request({ method: 'GET', path: `${deployments}/${name}` })).body, path);
 }
 
-async function editShop(): Promise<vscode.TextDocument> {
-  await executeCommand('kubelab.editObject', shop);
+/** Creates a Deployment, and opens it as a live object. */
+async function editNew(name: string): Promise<vscode.TextDocument> {
+  const manifest = await openText(deploymentText(name, 2));
+  await apply(manifest);
+  await untilLens(manifest, /^2\/2 ready/);
+  await executeCommand('kubelab.editObject', deployment(name));
   const document = vscode.window.activeTextEditor?.document;
-  assert.ok(document !== undefined && document.uri.path.endsWith('/shop.deployment.yaml'));
+  assert.ok(document !== undefined && document.uri.path.endsWith(`/${name}.deployment.yaml`));
   return document;
 }
 
@@ -72,7 +76,7 @@ export const assistance: readonly SuiteTest[] = [
       await executeCommand('type', { text: 'shop' });
       await untilShown(document, 'app: shop');
       await executeCommand('kubelab.applyFile');
-      assert.equal(await live(image), 'nginx:1.27');
+      assert.equal(await live('shop', image), 'nginx:1.27');
     },
   },
   {
@@ -124,7 +128,7 @@ export const assistance: readonly SuiteTest[] = [
   {
     name: 'saving a live object updates it although its status has changed, and a refusal is underlined',
     async run() {
-      const document = await editShop();
+      const document = await editNew('cart');
       assert.equal(vscode.workspace.getConfiguration('files', document).get('autoSave'), 'off');
       await replace(document, 'replicas: 2', 'replicas: -1');
       assert.equal(await document.save(), false);
@@ -138,53 +142,53 @@ export const assistance: readonly SuiteTest[] = [
       const headers = { 'content-type': 'application/merge-patch+json' };
       const body = { status: { collisionCount: 1 } };
       assert.equal(
-        (await exported().app.api.request({ method: 'PATCH', path: `${deployments}/shop/status`, headers, body })).code,
+        (await exported().app.api.request({ method: 'PATCH', path: `${deployments}/cart/status`, headers, body })).code,
         200,
       );
       assert.equal(await document.save(), true);
-      assert.equal(await live(['spec', 'replicas']), 1);
+      assert.equal(await live('cart', ['spec', 'replicas']), 1);
       await untilShown(document, 'generation: 2');
     },
   },
   {
     name: 'a conflict is shown as a diff, and both changes can be kept',
     async run() {
-      const document = await editShop();
+      const document = await editNew('stock');
       await replace(document, 'image: nginx:1.27', 'image: nginx:1.28');
-      await executeCommand('kubelab.scale', shop, 3);
+      await executeCommand('kubelab.scale', deployment('stock'), 3);
       assert.equal(await document.save(), false);
       const tab = () => vscode.window.tabGroups.activeTabGroup.activeTab?.input;
       const diff = await until('the diff', tab, (input) => input instanceof vscode.TabInputTextDiff);
       assert.ok(diff instanceof vscode.TabInputTextDiff);
       assert.match((await vscode.workspace.openTextDocument(diff.original)).getText(), /replicas: 3/);
-      assert.deepEqual([document.isDirty, await live(image)], [true, 'nginx:1.27']);
+      assert.deepEqual([document.isDirty, await live('stock', image)], [true, 'nginx:1.27']);
       assert.equal(await exported().app.liveFiles.resolveConflict(document, 'keep both'), true);
-      assert.deepEqual([await live(['spec', 'replicas']), await live(image)], [3, 'nginx:1.28']);
+      assert.deepEqual([await live('stock', ['spec', 'replicas']), await live('stock', image)], [3, 'nginx:1.28']);
       await untilShown(document, 'replicas: 3');
     },
   },
   {
     name: 'Roll Back and Restart change the template, and the open object follows',
     async run() {
-      const document = await editShop();
-      await untilRevision('2');
-      await executeCommand('kubelab.undoRollout', shop);
+      const document = await editNew('mail');
+      await replace(document, 'image: nginx:1.27', 'image: nginx:1.28');
+      assert.equal(await document.save(), true);
+      await untilRevision('mail', '2');
+      await executeCommand('kubelab.undoRollout', deployment('mail'));
       await untilShown(document, 'image: nginx:1.27');
-      await untilRevision('3');
-      await executeCommand('kubelab.restartWorkload', shop);
+      await untilRevision('mail', '3');
+      await executeCommand('kubelab.restartWorkload', deployment('mail'));
       await untilShown(document, 'kubectl.kubernetes.io/restartedAt');
-      await untilRevision('4');
-      await exported().app.api.request({ method: 'DELETE', path: `${deployments}/shop` });
-      await executeCommand('notifications.clearAll');
+      await untilRevision('mail', '4');
     },
   },
 ];
 
-function untilRevision(revision: string): Promise<unknown> {
+function untilRevision(name: string, revision: string): Promise<unknown> {
   const path = ['metadata', 'annotations', 'deployment.kubernetes.io/revision'];
   return until(
     `revision ${revision}`,
-    () => live(path),
+    () => live(name, path),
     (found) => found === revision,
   );
 }

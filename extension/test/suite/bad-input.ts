@@ -1,6 +1,6 @@
 // Tests damaged and extreme files: the extension reports their errors, and still works after each of them.
 import assert from 'node:assert/strict';
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { lensesOf, openText, problemsOf, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';
 
@@ -97,7 +97,6 @@ export const badInput: readonly SuiteTest[] = [
         () => lensesOf(document),
         (lenses) => lenses.includes('Apply'),
       );
-      await vscode.commands.executeCommand('workbench.action.closeAllEditors');
     },
   },
 ];

@@ -20,24 +20,11 @@ function columns(): readonly string[] {
 const untilColumns = (...expected: readonly string[]): Promise<unknown> =>
   until(expected.join(' | '), columns, (found) => found.join() === expected.join());
 
-/** The extension may still be setting the widths of the columns of the test before. */
-async function closeAll(): Promise<void> {
-  await vscode.commands.executeCommand('workbench.action.closeAllEditors');
-  await until(
-    'one empty column',
-    async () => {
-      await vscode.commands.executeCommand('workbench.action.editorLayoutSingle');
-      return columns();
-    },
-    (found) => found.join() === 'empty',
-  );
-}
-
 export const separateColumns: readonly SuiteTest[] = [
   {
     name: 'the lesson page opens left of a manifest',
+    cluster: 'stopped',
     async run() {
-      await closeAll();
       await openSample('deployment.yaml');
       await vscode.commands.executeCommand('kubelab.openLesson', 'lessons/dns');
       await untilColumns('lesson', 'deployment.yaml');
@@ -45,8 +32,8 @@ export const separateColumns: readonly SuiteTest[] = [
   },
   {
     name: 'the lesson page opens left of a manifest and the cluster view',
+    cluster: 'stopped',
     async run() {
-      await closeAll();
       await openSample('deployment.yaml');
       exported().app.clusterView.show();
       await untilColumns('deployment.yaml', 'cluster view');
@@ -62,8 +49,8 @@ export const separateColumns: readonly SuiteTest[] = [
   },
   {
     name: 'a manifest that opens over the lesson page moves between it and the cluster view',
+    cluster: 'stopped',
     async run() {
-      await closeAll();
       await vscode.commands.executeCommand('kubelab.openLesson', 'lessons/dns');
       await untilColumns('lesson');
       exported().app.clusterView.show();
@@ -80,8 +67,8 @@ export const separateColumns: readonly SuiteTest[] = [
   },
   {
     name: 'a link to the text of a lesson that no longer exists opens Home',
+    cluster: 'stopped',
     async run() {
-      await closeAll();
       exported().app.clusterView.show();
       await untilColumns('cluster view');
       await vscode.commands.executeCommand('kubelab.openLessonText', 'first-deployment/start');
@@ -90,8 +77,8 @@ export const separateColumns: readonly SuiteTest[] = [
   },
   {
     name: 'other pages of VS Code still open over a manifest',
+    cluster: 'stopped',
     async run() {
-      await closeAll();
       await openSample('deployment.yaml');
       await vscode.commands.executeCommand('workbench.action.openSettings2');
       await until(
@@ -99,10 +86,13 @@ export const separateColumns: readonly SuiteTest[] = [
         () => vscode.window.tabGroups.activeTabGroup.tabs.length,
         (count) => count === 2,
       );
-      // If the extension moved the page, it would do so within this time.
-      await new Promise((resolve) => setTimeout(resolve, 500));
-      assert.equal(vscode.window.tabGroups.all.length, 1);
-      await closeAll();
+      // The extension sees the tabs in their order, so it has left the settings alone if it places a later tab.
+      exported().app.clusterView.show();
+      await untilColumns('other', 'cluster view');
+      assert.deepEqual(
+        vscode.window.tabGroups.all.map(({ tabs }) => tabs.length),
+        [2, 1],
+      );
     },
   },
 ];

@@ -2,16 +2,9 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { Question } from '../../notifications.ts';
-import { clickLens, exported, lensesOf, openText, until } from './editor.ts';
+import { apply, clickLens, exported, openText, runSample, until, untilLens } from './editor.ts';
 import { deploymentText } from '../manifests.ts';
 import type { SuiteTest } from './suite-test.ts';
-
-const lensOf = (document: vscode.TextDocument, expected: RegExp): Promise<readonly string[]> =>
-  until(
-    String(expected),
-    () => lensesOf(document),
-    (lenses) => lenses.some((lens) => expected.test(lens)),
-  );
 
 /** Confirms every question of the extension while `act` runs, and returns the questions. */
 export function agreeing(act: () => Promise<void>): Promise<readonly Question[]> {
@@ -62,9 +55,8 @@ export const consequences: readonly SuiteTest[] = [
     name: 'an image that cannot be pulled is an error at its Deployment, and Describe shows the broken pod',
     async run() {
       const document = await openText(deploymentText('typo', 1, 'nginx:1.277'));
-      await lensOf(document, /^Apply/);
-      await clickLens(document, 'Apply');
-      await lensOf(document, /^0\/1 ready, failing: (?:ErrImagePull|ImagePullBackOff)$/);
+      await apply(document);
+      await untilLens(document, /^0\/1 ready, failing: (?:ErrImagePull|ImagePullBackOff)$/);
       await clickLens(document, '0/1 ready');
       // The event arrives a moment after the status. The description is then updated.
       await until(
@@ -81,6 +73,7 @@ export const consequences: readonly SuiteTest[] = [
   {
     name: 'files and descriptions open beside the cluster view, even when it has the focus',
     async run() {
+      await runSample();
       const { app } = exported();
       const column = (): vscode.TabGroup | undefined =>
         vscode.window.tabGroups.all.find((group) =>
@@ -107,14 +100,16 @@ export const consequences: readonly SuiteTest[] = [
     name: 'the CodeLens of a StatefulSet counts its ready pods',
     async run() {
       const document = await openText(deploymentText('db', 2).replace('kind: Deployment', 'kind: StatefulSet'));
-      await lensOf(document, /^Apply/);
-      await clickLens(document, 'Apply');
-      await lensOf(document, /^2\/2/);
+      await apply(document);
+      await untilLens(document, /^2\/2/);
     },
   },
   {
     name: 'deleting a Deployment asks first, and names its pods; deleting a pod does not ask',
     async run() {
+      const document = await openText(deploymentText('typo', 1, 'nginx:1.277'));
+      await apply(document);
+      await untilLens(document, /^0\/1 ready, failing/);
       const { app } = exported();
       const ref = { plural: 'deployments', namespace: 'default', name: 'typo' };
       const remove = async (): Promise<void> => {

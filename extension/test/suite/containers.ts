@@ -7,10 +7,16 @@ import type { SuiteTest } from './suite-test.ts';
 
 const pod = { plural: 'pods', namespace: 'default' };
 const script = 'while true; do echo tick; sleep 1; done';
-const containers = [
-  { name: 'web', image: 'nginx', ports: [{ containerPort: 80 }] },
-  { name: 'clock', image: 'busybox', command: ['sh', '-c', script] },
-];
+const web = { name: 'web', image: 'nginx', ports: [{ containerPort: 80 }] };
+const clock = { name: 'clock', image: 'busybox', command: ['sh', '-c', script] };
+
+/** The pod has the name of its container. */
+async function runPod(container: { readonly name: string }): Promise<void> {
+  const { api, lab } = exported().app;
+  const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name: container.name }, spec: { containers: [container] } };
+  await api.request({ method: 'POST', path: '/api/v1/namespaces/default/pods', body });
+  await lab.call('skip', { ms: 20_000 });
+}
 
 /** Runs a command that opens a terminal, and returns the terminal with a function that reads its output. */
 async function terminalOf(
@@ -31,18 +37,7 @@ export const inContainers: readonly SuiteTest[] = [
   {
     name: 'Open Shell runs typed commands in the container',
     async run() {
-      await vscode.commands.executeCommand('kubelab.start');
-      const { app } = exported();
-      for (const container of containers) {
-        const body = {
-          apiVersion: 'v1',
-          kind: 'Pod',
-          metadata: { name: container.name },
-          spec: { containers: [container] },
-        };
-        await app.api.request({ method: 'POST', path: '/api/v1/namespaces/default/pods', body });
-        await app.lab.call('skip', { ms: 20_000 });
-      }
+      await runPod(web);
       const { terminal, text } = await terminalOf('kubelab.openShell', 'web');
       assert.equal(terminal.name, 'web');
       terminal.sendText('echo $((6*7))');
@@ -58,6 +53,7 @@ export const inContainers: readonly SuiteTest[] = [
   {
     name: 'Follow Logs shows the new lines of a log',
     async run() {
+      await runPod(clock);
       const { terminal, text } = await terminalOf('kubelab.followLogs', 'clock');
       const first = (await until('lines', text, (shown) => shown.includes('tick\r\n'))).length;
       await until('more lines', text, (shown) => shown.length > first);
@@ -67,6 +63,7 @@ export const inContainers: readonly SuiteTest[] = [
   {
     name: 'Port Forward serves the page of a pod on 127.0.0.1 until the cluster ends',
     async run() {
+      await runPod(web);
       const { app } = exported();
       await vscode.commands.executeCommand('kubelab.forwardPort', { ...pod, name: 'web' });
       const address = app.forwards.list[0]?.address ?? '';
@@ -82,7 +79,6 @@ export const inContainers: readonly SuiteTest[] = [
       assert.match(page, /Welcome to nginx!/);
       await app.lab.stop();
       assert.deepEqual(app.forwards.list, []);
-      await vscode.commands.executeCommand('kubelab.reset');
     },
   },
 ];

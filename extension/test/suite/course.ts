@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
+import { agreeing } from './consequences.ts';
 import { clickLens, exported, lensesOf, openSample, problemsOf, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';
 
@@ -32,11 +32,17 @@ const untilProblems = (document: vscode.TextDocument, count: number) =>
     (found) => found.length === count,
   );
 
+/** The lesson's folder gets this name too. */
+async function startNewLesson(name: string): Promise<void> {
+  await run('kubelab.newLesson', name);
+  await agreeing(() => course().lesson.start(lessonId(name), 0));
+}
+
 export const courseCommands: readonly SuiteTest[] = [
   {
     name: 'a new lesson passes its check, and its mistakes are underlined in its file',
+    cluster: 'stopped',
     async run() {
-      await run('kubelab.stop');
       await run('kubelab.newLesson', 'My lesson: one');
       const document = await openSample('my-lesson-one/lesson.yaml');
       await run('kubelab.checkLesson', document.uri);
@@ -49,8 +55,9 @@ export const courseCommands: readonly SuiteTest[] = [
   },
   {
     name: 'a lesson of the workspace runs, and its report contains the attempt',
+    cluster: 'stopped',
     async run() {
-      await course().lesson.start(lessonId('my-lesson-one'), 0);
+      await startNewLesson('reported');
       await course().lesson.act({ type: 'run', script: 'kubectl scale deployment/web --replicas=4' });
       await until(
         'the hint for the mistake',
@@ -77,7 +84,8 @@ export const courseCommands: readonly SuiteTest[] = [
       const count = (): number => globalState.get('test.count', 0);
       for (let round = 0; round < 200; round++) {
         void globalState.update('test.count', count() + 1);
-        await sleep(2);
+        // During this round trip to the window, the echo of an earlier write can arrive.
+        await run('noop');
       }
       await globalState.update('test.other', undefined);
       assert.equal(count(), 200);
@@ -85,24 +93,27 @@ export const courseCommands: readonly SuiteTest[] = [
   },
   {
     name: 'progress is exported to a file, and an import adds to it',
+    cluster: 'stopped',
     async run() {
+      await startNewLesson('exported');
       await run('kubelab.skipTask');
       const file = path.join(tmpdir(), `kubelab-progress-${process.pid}.json`);
       await run('kubelab.exportProgress', vscode.Uri.file(file));
-      await writeFile(file, (await readFile(file, 'utf8')).replace(lessonId('my-lesson-one'), 'lessons/desired-state'));
+      await writeFile(file, (await readFile(file, 'utf8')).replace(lessonId('exported'), 'lessons/desired-state'));
       await run('kubelab.importProgress', vscode.Uri.file(file));
       await vscode.workspace.fs.delete(vscode.Uri.file(file));
       const { progress } = course();
       assert.deepEqual(
-        [progress.of('lessons/desired-state').isFinished, progress.of(lessonId('my-lesson-one')).isFinished],
+        [progress.of('lessons/desired-state').isFinished, progress.of(lessonId('exported')).isFinished],
         [true, true],
       );
     },
   },
   {
     name: 'a recording of an Apply and of a command becomes a lesson that passes its check',
+    cluster: 'stopped',
     async run() {
-      await run('kubelab.recordLesson', 'Recorded', 'Create a pod');
+      await agreeing(async () => void (await run('kubelab.recordLesson', 'Recorded', 'Create a pod')));
       const pod = await openSample('pod.yaml');
       await until(
         'the lens',

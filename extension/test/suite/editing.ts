@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { EXTENSION_ID } from '../../extension-id.ts';
-import { exported, lensesOf, openSample, problemsOf, until } from './editor.ts';
+import { exported, lensesOf, openCopy, openSample, problemsOf, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';
 
 export const quietAtFirst: SuiteTest = {
@@ -17,6 +17,7 @@ export const quietAtFirst: SuiteTest = {
 export const editing: readonly SuiteTest[] = [
   {
     name: 'exactly the misspelt field is underlined, with the reason',
+    cluster: 'stopped',
     async run() {
       const document = await openSample('deployment.yaml');
       const [problem, ...others] = await until(
@@ -34,9 +35,14 @@ export const editing: readonly SuiteTest[] = [
   },
   {
     name: 'the quick fix corrects the misspelt field',
+    cluster: 'stopped',
     async run() {
-      const document = await openSample('deployment.yaml');
-      const [problem] = problemsOf(document);
+      const document = await openCopy('deployment.yaml');
+      const [problem] = await until(
+        'a problem',
+        () => problemsOf(document),
+        (found) => found.length > 0,
+      );
       assert.ok(problem);
       const actions = await vscode.commands.executeCommand<vscode.CodeAction[]>(
         'vscode.executeCodeActionProvider',
@@ -55,8 +61,9 @@ export const editing: readonly SuiteTest[] = [
   },
   {
     name: 'a workload has Apply, Rehearse and a menu before a cluster runs',
+    cluster: 'stopped',
     async run() {
-      const document = await openSample('deployment.yaml');
+      const document = await openCopy('deployment.yaml', (text) => text.replace('replcas', 'replicas'));
       const lenses = await until(
         'three lenses',
         () => lensesOf(document),

@@ -4,11 +4,27 @@ import { MORE_COMMAND } from '../../editor/lenses/lens-row.ts';
 import { EXTENSION_ID } from '../../extension-id.ts';
 import type { Exports } from '../../main.ts';
 
-/** Opens a file of the workspace in an editor. */
-export async function openSample(name: string): Promise<vscode.TextDocument> {
+export function workspaceFile(name: string): vscode.Uri {
   const [folder] = vscode.workspace.workspaceFolders ?? [];
   if (folder === undefined) throw new Error('the suite runs on a folder');
-  return open(await vscode.workspace.openTextDocument(vscode.Uri.joinPath(folder.uri, name)));
+  return vscode.Uri.joinPath(folder.uri, name);
+}
+
+/** Opens a file of the workspace in an editor. */
+export async function openSample(name: string): Promise<vscode.TextDocument> {
+  return open(await vscode.workspace.openTextDocument(workspaceFile(name)));
+}
+
+/** VS Code remembers the text of a closed file for a while, so each copy has a new name. */
+let copies = 0;
+
+/** Opens a copy of a sample, which the test may edit. */
+export async function openCopy(sample: string, change = (text: string) => text): Promise<vscode.TextDocument> {
+  const { fs } = vscode.workspace;
+  const name = `copy-${++copies}-${sample}`;
+  const text = new TextDecoder().decode(await fs.readFile(workspaceFile(sample)));
+  await fs.writeFile(workspaceFile(name), new TextEncoder().encode(change(text)));
+  return openSample(name);
 }
 
 /** Opens a new document that is not saved to a file. */
@@ -57,6 +73,28 @@ export async function clickLens(document: vscode.TextDocument, text: string): Pr
   const command = [...shown, ...inMenus].find(({ title }) => title.includes(text));
   if (command === undefined) throw new Error(`there is no lens “${text}”`);
   await vscode.commands.executeCommand(command.command, ...((command.arguments ?? []) as unknown[]));
+}
+
+/** Clicks Apply as soon as the document offers it. */
+export async function apply(document: vscode.TextDocument): Promise<void> {
+  await untilLens(document, /^Apply/);
+  await clickLens(document, 'Apply');
+}
+
+export function untilLens(document: vscode.TextDocument, expected: RegExp): Promise<readonly string[]> {
+  return until(
+    String(expected),
+    () => lensesOf(document),
+    (lenses) => lenses.some((lens) => expected.test(lens)),
+  );
+}
+
+/** Applies the sample Deployment web without its misspelling, and waits for its three pods. */
+export async function runSample(): Promise<vscode.TextDocument> {
+  const document = await openCopy('deployment.yaml', (text) => text.replace('replcas', 'replicas'));
+  await apply(document);
+  await untilLens(document, /^3\/3 ready/);
+  return document;
 }
 
 /** Enough for every test, even on a slow and busy computer. */

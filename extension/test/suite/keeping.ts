@@ -20,8 +20,6 @@ export const keeping: readonly SuiteTest[] = [
     name: 'the cluster continues with its objects and clock after Stop Cluster, and after its worker was killed',
     async run() {
       const { lab } = exported().app;
-      await run('kubelab.stop');
-      await run('kubelab.start');
       await create('before-stop');
       await run('kubelab.stop');
       // The start must create its worker, and not take a prepared one.
@@ -42,23 +40,24 @@ export const keeping: readonly SuiteTest[] = [
   {
     name: 'a lesson leaves the cluster of the workspace as it is',
     async run() {
-      // An earlier test used the last lesson's cluster from another folder, so the course may ask before it replaces
-      // that cluster.
+      await create('mine');
+      // The course asks first if it replaces the saved cluster of another lesson.
       await agreeing(() => exported().app.course.load().lesson.start('lessons/desired-state', 0));
-      assert.equal(await has('before-kill'), false);
+      assert.equal(await has('mine'), false);
       await run('kubelab.stop');
       await run('kubelab.start');
-      assert.equal(await has('before-kill'), true);
+      assert.equal(await has('mine'), true);
     },
   },
   {
     name: 'a damaged file is kept under another name, and a new cluster starts',
     async run() {
+      await create('mine');
       const folder = path.join(exported().app.extension.storageUri?.fsPath ?? '', 'cluster');
       await run('kubelab.stop');
       writeFileSync(path.join(folder, 'state.jsonl'), 'damaged');
       await run('kubelab.start');
-      assert.equal(await has('before-kill'), false);
+      assert.equal(await has('mine'), false);
       await until(
         'both files',
         () => readdirSync(folder),

@@ -8,7 +8,6 @@ import type { SuiteTest } from './suite-test.ts';
 export const links: SuiteTest = {
   name: 'opens a link, shares it again at its instant, and returns to the own cluster',
   async run() {
-    await vscode.commands.executeCommand('kubelab.start');
     const { app } = exported();
     const { confirm, lab } = app;
     const statusOfObject = async (): Promise<number> =>

@@ -1,6 +1,6 @@
 // Tests that a lesson does not reach the workspace, and that the terminal asks before many removals and can undo them.
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { agreeing } from './consequences.ts';
@@ -8,7 +8,8 @@ import { exported, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';
 
 const workspace = (): vscode.WorkspaceFolder | undefined => vscode.workspace.workspaceFolders?.[0];
-const file = (name: string): string => path.join(workspace()?.uri.fsPath ?? '', 'scratch', name);
+let folderName = '';
+const file = (name: string): string => path.join(workspace()?.uri.fsPath ?? '', folderName, name);
 const read = (name: string): string => readFileSync(file(name), 'utf8');
 
 const LESSON = `title: Check your setup
@@ -38,24 +39,29 @@ async function type(line: string): Promise<void> {
   await untilCommand(() => exported().app.terminals.run(line, { folder: vscode.Uri.file(file('')) }));
 }
 
+/** Creates a folder in the workspace, with private files and somebody else's lesson. */
+function createFolder(name: string): void {
+  folderName = name;
+  mkdirSync(file('foreign/files'), { recursive: true });
+  const texts = {
+    '.env': 'TOKEN=1',
+    'notes.md': 'mine',
+    'foreign/lesson.yaml': LESSON,
+    'foreign/files/check.sh': SCRIPT,
+  };
+  for (const [each, text] of Object.entries(texts)) writeFileSync(file(each), text);
+}
+
 export const realFiles: readonly SuiteTest[] = [
   {
     name: 'a lesson reaches neither the files nor the history of another terminal',
+    cluster: 'stopped',
     async run() {
-      exported().app.terminals.close();
-      await vscode.commands.executeCommand('kubelab.stop');
-      mkdirSync(file('foreign/files'), { recursive: true });
-      const texts = {
-        '.env': 'TOKEN=1',
-        'notes.md': 'mine',
-        'foreign/lesson.yaml': LESSON,
-        'foreign/files/check.sh': SCRIPT,
-      };
-      for (const [name, text] of Object.entries(texts)) writeFileSync(file(name), text);
+      createFolder('beside-lesson');
       await type('echo private-word');
       const course = exported().app.course.load();
       await vscode.commands.executeCommand('kubelab.checkLesson', vscode.Uri.file(file('foreign/lesson.yaml')));
-      await agreeing(() => course.lesson.start(`workspace/${workspace()?.name}/scratch/foreign`, 0));
+      await agreeing(() => course.lesson.start(`workspace/${workspace()?.name}/beside-lesson/foreign`, 0));
       const own = await untilCommand(() => course.lesson.act({ type: 'run', script: 'source check.sh' }));
       await type('true');
       assert.deepEqual([read('notes.md'), existsSync(file('.envrc'))], ['mine', false]);
@@ -68,6 +74,9 @@ export const realFiles: readonly SuiteTest[] = [
   {
     name: 'the command of the palette undoes rm -rf ~, and the overwriting of unsaved text',
     async run() {
+      createFolder('scratch');
+      // In a browser, VS Code saves an edit by itself. So the terminal must be open before there is one.
+      await type('true');
       const document = await vscode.workspace.openTextDocument(file('notes.md'));
       const edit = new vscode.WorkspaceEdit();
       edit.insert(document.uri, new vscode.Position(0, 0), 'unsaved\n');
@@ -86,9 +95,6 @@ export const realFiles: readonly SuiteTest[] = [
       );
       await vscode.commands.executeCommand('kubelab.undoFileChanges');
       assert.equal(read('notes.md'), 'unsaved\nmine');
-      exported().app.terminals.close();
-      rmSync(file(''), { recursive: true });
-      await vscode.commands.executeCommand('kubelab.stop');
     },
   },
 ];

@@ -1,14 +1,14 @@
 // Tests the commands of a real kubectl that upgrade their connection. They depend on the TLS of the editor's own Node.
 import assert from 'node:assert/strict';
-import { exported, until } from './editor.ts';
-import { hasKubectl, kubectl } from './served.ts';
+import { until } from './editor.ts';
+import { hasKubectl, kubectl, serve } from './served.ts';
 import type { SuiteTest } from './suite-test.ts';
 
 export const realStreams: SuiteTest = {
   name: 'a real kubectl runs a command in a pod, and forwards a port to it',
   obstacle: () => (hasKubectl() ? undefined : 'need kubectl'),
   async run() {
-    const kubeconfig = exported().app.kubectl.served?.kubeconfig ?? '';
+    const kubeconfig = await serve();
     const outputOf = async (...words: readonly string[]): Promise<string> => {
       const { ended, text } = kubectl(kubeconfig, ...words);
       assert.equal(await ended, 0, text());
@@ -26,6 +26,5 @@ export const realStreams: SuiteTest = {
     } finally {
       forward.stop();
     }
-    await outputOf('delete', 'pod', 'streams');
   },
 };

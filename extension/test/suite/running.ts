@@ -1,7 +1,7 @@
 // Tests with a cluster: manifests are applied, compared and deleted, and pods recover.
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { clickLens, exported, lensesOf, openSample, openText, problemsOf, until } from './editor.ts';
+import { apply, clickLens, exported, lensesOf, openSample, openText, problemsOf, runSample, until } from './editor.ts';
 import { agreeing } from './consequences.ts';
 import { deploymentText } from '../manifests.ts';
 import type { SuiteTest } from './suite-test.ts';
@@ -13,14 +13,15 @@ export const running: readonly SuiteTest[] = [
   {
     name: 'the Deployment has 3/3 ready pods after Apply',
     async run() {
-      const document = await openSample('deployment.yaml');
-      await clickLens(document, 'Apply');
-      await until('3/3 ready', () => lensesOf(document), isReady('3/3'));
+      await runSample();
+      const pods = exported().app.store.list('pods');
+      assert.equal(pods.filter(({ metadata }) => metadata.name.startsWith('web-')).length, 3);
     },
   },
   {
     name: 'Diff shows what Apply would change, and changes nothing',
     async run() {
+      const sample = await runSample();
       const document = await openText(deploymentText('web', 5));
       await until(
         'the lens',
@@ -41,13 +42,14 @@ export const running: readonly SuiteTest[] = [
       assert.match(after?.getText() ?? '', /^ {2}replicas: 5$/m);
       assert.doesNotMatch(after?.getText() ?? '', /managedFields/);
       await vscode.commands.executeCommand('workbench.action.closeActiveEditor');
-      const sample = await openSample('deployment.yaml');
+      await vscode.window.showTextDocument(sample);
       await until('3/3 ready', () => lensesOf(sample), isReady('3/3'));
     },
   },
   {
     name: 'underlines errors that only the server can detect',
     async run() {
+      await runSample();
       const document = await openText(deploymentText('web', 3).replaceAll('app: web', 'app: other'));
       await until(
         'the lens',
@@ -68,6 +70,7 @@ export const running: readonly SuiteTest[] = [
   {
     name: 'a deleted pod is replaced',
     async run() {
+      await runSample();
       const names = (): readonly string[] =>
         exported()
           .app.store.list('pods')
@@ -87,12 +90,7 @@ export const running: readonly SuiteTest[] = [
     async run() {
       await vscode.commands.executeCommand('kubelab.killComponent', 'kube-scheduler');
       const document = await openText(deploymentText('late', 2));
-      await until(
-        'the lens',
-        () => lensesOf(document),
-        (lenses) => lenses.includes('Apply'),
-      );
-      await clickLens(document, 'Apply');
+      await apply(document);
       await until('0/2', () => lensesOf(document), isReady('0/2'));
       await vscode.commands.executeCommand('kubelab.restartComponent', 'kube-scheduler');
       await until('2/2 ready', () => lensesOf(document), isReady('2/2'));
@@ -104,8 +102,10 @@ export const running: readonly SuiteTest[] = [
       const now = (): number => exported().app.lab.state?.timeUs ?? -1;
       await vscode.commands.executeCommand('kubelab.pause');
       const paused = now();
-      await new Promise((resolve) => setTimeout(resolve, 500));
-      assert.equal(now(), paused);
+      // After a round trip to the window, this call would bring a running clock up to the present.
+      await vscode.commands.getCommands();
+      const state = await exported().app.lab.call('speed', { speed: 1 });
+      assert.deepEqual([state.paused, state.timeUs], [true, paused]);
       await vscode.commands.executeCommand('kubelab.step');
       await until('a step', now, (timeUs) => timeUs > paused);
       await vscode.commands.executeCommand('kubelab.resume');
@@ -117,6 +117,7 @@ export const running: readonly SuiteTest[] = [
     name: 'Delete removes the objects that Apply created',
     async run() {
       const document = await openText(deploymentText('late', 2));
+      await apply(document);
       await until('2/2 ready', () => lensesOf(document), isReady('2/2'));
       await agreeing(() => clickLens(document, 'Delete'));
       await until(
@@ -151,8 +152,7 @@ export const running: readonly SuiteTest[] = [
   {
     name: 'shows no state of an object without a cluster, and none before the cluster has listed its objects',
     async run() {
-      const document = await openSample('deployment.yaml');
-      await until('3/3 ready', () => lensesOf(document), isReady('3/3'));
+      const document = await runSample();
       const { lab } = exported().app;
       const seen = new Set<string>();
       let isGone = false;

@@ -3,6 +3,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import * as https from 'node:https';
 import { parse } from 'yaml';
+import { exported } from './editor.ts';
 
 interface Kubeconfig {
   readonly clusters: readonly {
@@ -65,6 +66,11 @@ export function watch(kubeconfig: string, path: string): Watching {
 }
 
 /** Whether kubectl is installed on this computer. */
+/** Serves the cluster, and returns the path of its kubeconfig. */
+export async function serve(): Promise<string> {
+  return (await exported().app.kubectl.start()).kubeconfig;
+}
+
 export function hasKubectl(): boolean {
   return spawnSync('kubectl', ['version', '--client'], { stdio: 'ignore' }).status === 0;
 }

@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import { exported, until } from './editor.ts';
 import { realStreams } from './real-streams.ts';
 import type { SuiteTest } from './suite-test.ts';
-import { type Answer, ask, configMaps, hasKubectl, kubectl, watch } from './served.ts';
+import { type Answer, ask, configMaps, hasKubectl, kubectl, serve, watch } from './served.ts';
 
 const isWindows = process.platform === 'win32';
 const isThere = <T>(value: T | undefined): boolean => value !== undefined;
@@ -45,6 +45,7 @@ export const serving: readonly SuiteTest[] = [
   {
     name: 'a new terminal uses the cluster, although a shell start-up file exports another KUBECONFIG',
     async run() {
+      await serve();
       const home = mkdtempSync(path.join(tmpdir(), 'home-'));
       for (const file of ['.bashrc', '.zshrc'])
         writeFileSync(path.join(home, file), 'export KUBECONFIG=/home/user/.kube/production\n');
@@ -72,6 +73,7 @@ export const serving: readonly SuiteTest[] = [
   {
     name: 'checks which cluster kubectl uses in each new shell of a relaunched terminal',
     async run() {
+      await serve();
       const shells: (number | undefined)[] = [];
       const subscription = vscode.window.onDidStartTerminalShellExecution(async ({ terminal, execution }) => {
         if (execution.commandLine.value === 'kubectl config current-context') shells.push(await terminal.processId);
@@ -93,6 +95,7 @@ export const serving: readonly SuiteTest[] = [
   {
     name: 'a rewind ends a watch with 410, and the next watch shows the restored objects',
     async run() {
+      await serve();
       const { lab } = exported().app;
       await ask(kubeconfig(), configMaps, configMap('kept'));
       const { timeUs } = await lab.call('speed', { speed: 1 });
@@ -128,6 +131,7 @@ export const serving: readonly SuiteTest[] = [
   {
     name: 'lists a write as pending while the cluster is paused, and answers it after Resume',
     async run() {
+      await serve();
       const { lab } = exported().app;
       await vscode.commands.executeCommand('kubelab.pause');
       let answer: Answer | undefined;
@@ -150,20 +154,23 @@ export const serving: readonly SuiteTest[] = [
   {
     name: 'serves the empty cluster after a reset at the same port, with the same kubeconfig',
     async run() {
+      await serve();
       const { app } = exported();
       const before = app.kubectl.served;
       const file = kubeconfig();
+      assert.equal((await ask(file, configMaps, configMap('old'))).status, 201);
       await vscode.commands.executeCommand('kubelab.reset');
       const after = await until('a server', () => app.kubectl.served, isThere);
       assert.deepEqual(after, before);
       const { status, body } = await ask(file, configMaps);
       assert.equal(status, 200);
-      assert.doesNotMatch(body, /"kept"|"patient"/);
+      assert.doesNotMatch(body, /"old"/);
     },
   },
   {
     name: 'retries the port of the last cluster while another program holds it',
     async run() {
+      await serve();
       const { app } = exported();
       const before = app.kubectl.served;
       const { createServer } = await import('node:net');
@@ -172,16 +179,26 @@ export const serving: readonly SuiteTest[] = [
       await new Promise<void>((resolve) =>
         other.listen(Number(new URL(before?.server ?? '').port), '127.0.0.1', resolve),
       );
-      // After 300 ms, the extension has tried the port once.
-      const subscription = app.lab.onNewCluster(() => setTimeout(() => other.close(), 300));
-      await vscode.commands.executeCommand('kubelab.start');
-      subscription.dispose();
+      // The other program frees the port once the extension has failed to get it.
+      const start = app.kubectl.start.bind(app.kubectl);
+      app.kubectl.start = (port) =>
+        start(port).catch((error: unknown) => {
+          other.close();
+          throw error;
+        });
+      try {
+        await vscode.commands.executeCommand('kubelab.start');
+        await until('the failed attempt', () => !other.listening, Boolean);
+      } finally {
+        app.kubectl.start = start;
+      }
       assert.deepEqual(await until('a server', () => app.kubectl.served, isThere), before);
     },
   },
   {
     name: 'serves from a separate folder if another window has locked the shared one, and rejects a port that is taken',
     async run() {
+      await serve();
       const { app } = exported();
       const shared = path.dirname(kubeconfig());
       await vscode.commands.executeCommand('kubelab.unserve');
@@ -209,6 +226,7 @@ export const serving: readonly SuiteTest[] = [
   {
     name: 'stops serving kubectl, and the cluster keeps running',
     async run() {
+      await serve();
       const { app } = exported();
       const file = kubeconfig();
       const watching = watch(file, configMaps);

@@ -18,6 +18,9 @@ import { EXTENSION_ID } from '../../extension-id.ts';
 import { exported, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';
 
+/** The terminals' folders are outside the workspace. */
+const temporaryFolder = mkdtempSync(path.join(tmpdir(), 'kubelab-terminals-'));
+process.once('exit', () => rmSync(temporaryFolder, { recursive: true, force: true }));
 let outside = '';
 let screen = '';
 const file = (name: string): string => path.join(outside, 'shop', name);
@@ -66,18 +69,23 @@ function freePort(): Promise<number> {
   });
 }
 
+/** Opens a terminal in a new folder that has a manifest. */
+async function openShop(): Promise<void> {
+  outside = mkdtempSync(path.join(temporaryFolder, 'terminal-'));
+  mkdirSync(file(''));
+  writeFileSync(file('map.yaml'), 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\ndata: {size: small}\n');
+  await vscode.commands.executeCommand('kubelab.openKubelabTerminal', vscode.Uri.file(file('')));
+  const terminal = vscode.window.terminals.at(-1);
+  assert.ok(terminal !== undefined && 'pty' in terminal.creationOptions);
+  terminal.creationOptions.pty.onDidWrite((text) => (screen += text));
+}
+
 export const simulatedTerminal: readonly SuiteTest[] = [
   {
     name: 'the terminal starts the cluster, and its kubectl applies a file of the folder',
+    cluster: 'stopped',
     async run() {
-      outside = mkdtempSync(path.join(tmpdir(), 'kubelab-terminal-'));
-      mkdirSync(file(''));
-      writeFileSync(file('map.yaml'), 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\ndata: {size: small}\n');
-      await vscode.commands.executeCommand('kubelab.stop');
-      await vscode.commands.executeCommand('kubelab.openKubelabTerminal', vscode.Uri.file(file('')));
-      const terminal = vscode.window.terminals.at(-1);
-      assert.ok(terminal !== undefined && 'pty' in terminal.creationOptions);
-      terminal.creationOptions.pty.onDidWrite((text) => (screen += text));
+      await openShop();
       assert.match(await type('k apply -f map.yaml'), /^0 [^]*\nconfigmap\/shop created\n/);
       await type('kubectl get cm shop -o name > name.txt');
       assert.equal(read('name.txt'), 'configmap/shop\n');
@@ -86,6 +94,8 @@ export const simulatedTerminal: readonly SuiteTest[] = [
   {
     name: 'the terminal sees unsaved text, and kubectl edit waits for its tab',
     async run() {
+      await openShop();
+      await type('kubectl apply -f map.yaml');
       await vscode.window.showTextDocument(vscode.Uri.file(file('map.yaml')));
       const document = await editOpened('map.yaml', 'small', 'medium');
       assert.match(await type('grep -o medium map.yaml'), /^0 /);
@@ -101,6 +111,8 @@ export const simulatedTerminal: readonly SuiteTest[] = [
   {
     name: 'the terminal loses no file, and writes nothing outside its folder',
     async run() {
+      await openShop();
+      await type('echo configmap/shop > name.txt');
       const { lab } = exported().app;
       await lab.call('pause', null);
       const appended = type('echo started; sleep 1; echo shell >> name.txt');
@@ -128,6 +140,7 @@ export const simulatedTerminal: readonly SuiteTest[] = [
   {
     name: 'port-forward in the terminal also opens a port of this computer',
     async run() {
+      await openShop();
       const port = await freePort();
       await type('kubectl run web --image=nginx && kubectl wait --for=condition=Ready pod/web');
       assert.match(
@@ -140,14 +153,13 @@ export const simulatedTerminal: readonly SuiteTest[] = [
   {
     name: 'the terminal gets a new shell with its history after a reset',
     async run() {
-      const { terminals } = exported().app;
+      await openShop();
+      await type('kubectl apply -f map.yaml && echo before the reset');
       await vscode.commands.executeCommand('kubelab.reset');
       assert.match(
-        await type('history | grep -c "k appl[y]"; kubectl get -f map.yaml'),
+        await type('history | grep -c "before the rese[t]"; kubectl get -f map.yaml'),
         /^1 [^]*\n1\n.*"shop" not found/,
       );
-      terminals.close();
-      rmSync(outside, { recursive: true, force: true });
     },
   },
   {
@@ -164,7 +176,6 @@ export const simulatedTerminal: readonly SuiteTest[] = [
       assert.match(await type('test -f my-app.yaml'), /^0 /);
       terminal?.sendText('exit');
       await until('the end', () => terminal?.exitStatus, Boolean);
-      await vscode.commands.executeCommand('kubelab.stop');
     },
   },
 ];

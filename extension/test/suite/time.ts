@@ -47,7 +47,6 @@ export const time: readonly SuiteTest[] = [
     name: 'a fork keeps the old timeline as a bookmark, and the history of an object shows its diff',
     async run() {
       const { app } = exported();
-      await run('reset');
       await setColour('red');
       await run('addBookmark', 'while red');
       const green = await setColour('green');
@@ -80,6 +79,7 @@ export const time: readonly SuiteTest[] = [
       const { app } = exported();
       const dir = mkdtempSync(path.join(tmpdir(), 'kubelab-test-'));
       const [session, dump] = [path.join(dir, 'demo.kubelab'), path.join(dir, 'dump.yaml')];
+      await setColour('red');
       await setColour('pink');
       await run('saveSession', vscode.Uri.file(session));
       await run('reset');
@@ -94,7 +94,6 @@ export const time: readonly SuiteTest[] = [
       assert.equal(await colour(), 'pink');
       assert.equal((await app.lab.call('objectHistory', { object: 'configmaps/default/colour' })).count, 2);
       rmSync(dir, { recursive: true });
-      await run('reset');
     },
   },
 ];

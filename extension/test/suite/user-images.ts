@@ -44,7 +44,6 @@ export const userImages: readonly SuiteTest[] = [
         () => lensesOf(document),
         (lenses) => lenses.some((lens) => lens.startsWith('1/1 ready')),
       );
-      await vscode.workspace.fs.delete(images, { recursive: true });
     },
   },
 ];
