@@ -1,5 +1,5 @@
 // npm run tool -- playwright [ARGUMENT …]: builds the extension and the web app, and runs `playwright test` with the
-// arguments. --built uses the build that exists, and --slice tries only a sample of the screen sizes.
+// arguments. --built uses the build that exists, and --slice tries only a sample of the screen sizes and lessons.
 // `npx playwright test -h` lists the other arguments.
 import { ensureChromium } from '../lib/chromium.mjs';
 import { mustRun, run } from '../lib/exec.mjs';

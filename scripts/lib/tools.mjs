@@ -14,8 +14,6 @@ const GROUPS = {
   'Test in VS Code and in browsers': {
     'hosts/playwright': 'builds, and runs the tests in a real VS Code and in the web app',
     'hosts/desktop-suite': 'downloads a desktop VS Code, and runs the tests in its extension host',
-    'hosts/view': "checks the cluster view's accessibility and use by keyboard",
-    'hosts/page-course': 'solves the lessons and drills in the web app',
     'hosts/links': 'shares random sessions, and opens their links in the web app',
     'hosts/determinism': 'checks that a seed gives the same history in Node and in browsers',
     'hosts/windows': 'runs the command with Node for Windows',

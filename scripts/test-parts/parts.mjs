@@ -14,7 +14,9 @@ const WEB_JOURNEY = ['web-app/daily-work', 'storage/large-file'];
 const WEB_STORAGE = ['web-app/storage/'];
 const WEB_LIFE = ['storage/long-life'];
 const WEB_SHARING = ['web-app/share/', 'web-app/loader/', 'web-app/homework', 'host/web-worker'];
-const WEB_OTHERS = [...WEB_JOURNEY, ...WEB_STORAGE, ...WEB_SHARING];
+const WEB_COURSE = ['web-app/course.browser'];
+const CLUSTER_VIEW = ['webview/dev/'];
+const WEB_OTHERS = [...WEB_JOURNEY, ...WEB_STORAGE, ...WEB_SHARING, ...WEB_COURSE, ...CLUSTER_VIEW];
 const JUDGE = ['testing/verdicts/'];
 const COURSE = ['features/course/', 'features/exam/', 'testing/answers/'];
 /** Each repeats one check for many lessons, answers or values. `.ci/run` takes a sample of those. */
@@ -65,8 +67,8 @@ export const PARTS = [
   ),
   part('web-life', 'test:all', ['build', 'Chromium'], web('web-life', WEB_LIFE)),
   part('web-sharing', 'test:all', ['build', 'Chromium', 'WebKit'], web('web-sharing', WEB_SHARING)),
-  part('web-course', 'test:all', ['build', 'Chromium'], 'hosts/page-course.mjs --slice'),
-  part('cluster-view', 'test:all', ['Chromium'], 'hosts/view.mjs --slice'),
+  part('web-course', 'test:all', ['build', 'Chromium'], `${web('web-course', WEB_COURSE)} --slice`),
+  part('cluster-view', 'test:all', ['Chromium'], `${web('cluster-view', CLUSTER_VIEW)} --slice`),
   part('determinism', 'test:all', ['Chromium', 'VS Code'], 'hosts/determinism.mjs'),
   part('git-install', 'test:all', ['build'], 'release/package.mjs --packaged --check-git'),
   part('windows', 'test:all', ['build'], 'hosts/windows.mjs --built --slice'),

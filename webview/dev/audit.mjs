@@ -12,6 +12,12 @@ export async function axeFindings(page) {
   );
 }
 
+/** Saves out/view/NAME.png if KUBELAB_SCREENSHOTS asks for screenshots. */
+export async function keepScreenshot(page, name, options = {}) {
+  if ((process.env.KUBELAB_SCREENSHOTS ?? 'none') !== 'none')
+    await page.screenshot({ path: `out/view/${name}.png`, ...options });
+}
+
 /** Runs in the page. Returns the font size of each visible text, and the size of each target. */
 export function sizesOnPage() {
   const isShown = (element) =>

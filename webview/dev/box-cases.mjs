@@ -1,12 +1,25 @@
-// The states of open boxes that `npm run tool -- view` checks, and what it does in them as a user.
+// The states of open boxes that view.browser.test.ts checks, and what it does in them as a user.
 import assert from 'node:assert/strict';
-import { shell } from './cluster-stories.mjs';
+import { act, shell } from './cluster-stories.mjs';
 import { back, choose } from './frame-actions.mjs';
 
 const pod = { kind: 'pod', name: '', follows: 'deployments/default/web' };
 const tile = '.in-picture svg [data-object^="pods/default/web-"]';
 const crumb = (page, text) => page.locator('.crumb-here').filter({ hasText: text }).waitFor();
 const moment = (page) => page.evaluate(() => globalThis.view.store.state.goal);
+
+async function runContainer(page) {
+  // The computer and its containers end with the last terminal.
+  const terminal = {
+    terminal: 1000,
+    columns: 80,
+    rows: 9,
+    history: [],
+    folder: { key: 'page', name: 'page', isLesson: true },
+  };
+  await page.evaluate((params) => globalThis.live.call('openTerminal', params), terminal);
+  await act(page, [shell('docker run -d -p 8080:80 nginx:1.27')]);
+}
 
 export const inBoxes = [
   { name: 'open-button', do: ['deploy~2', 'service', 'skip~30000'], select: 'kube-scheduler' },
@@ -47,9 +60,6 @@ export const inBoxes = [
   {
     name: 'inside: the keyboard opens a pod, switches to Linux, and gets the focus back',
     async use(page) {
-      // The case before this one ends in the past of the other tab.
-      await page.locator('kl-application').waitFor({ state: 'hidden' });
-      await page.waitForFunction(() => globalThis.view.store.state.goal.at === 'live');
       const object = await page.locator(tile).first().getAttribute('data-object');
       await page.locator(tile).first().press('Enter');
       await page.getByRole('button', { name: /^Look Inside web-/ }).waitFor();
@@ -67,21 +77,9 @@ export const inBoxes = [
     name: 'inside-docker: a new container appears in the open box',
     box: { kind: 'container', name: '' },
     async use(page) {
-      // The computer and its containers end with the last terminal.
-      const terminal = {
-        terminal: 1000,
-        columns: 80,
-        rows: 9,
-        history: [],
-        folder: { key: 'page', name: 'page', isLesson: true },
-      };
-      await page.evaluate((params) => globalThis.live.call('openTerminal', params), terminal);
-      await page.evaluate(
-        (words) => globalThis.perform(words),
-        ['resume', shell('docker run -d -p 8080:80 nginx:1.27'), 'pause'],
-      );
+      await runContainer(page);
       await page.locator('kl-box text', { hasText: '172.17.0.2' }).first().waitFor();
     },
   },
-  { name: 'inside-docker', box: { kind: 'container', name: '' } },
+  { name: 'inside-docker', before: runContainer, box: { kind: 'container', name: '' } },
 ];

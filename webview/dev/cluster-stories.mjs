@@ -1,5 +1,5 @@
-// The typical states of the Architecture tab. One live cluster goes through all states of a story, because starting a
-// cluster costs most. `do` has actions of live-lab.ts, and the other fields are a `Wish` of show.ts.
+// The typical states of the Architecture tab. `do` has actions of live-lab.ts, which follow those of the earlier states
+// of the story. The other fields are a `Wish` of show.ts.
 
 export const shell = (text) => `shell~${encodeURIComponent(text)}`;
 
@@ -109,12 +109,15 @@ export const stories = [
 /** The cluster has finished its start, and is paused. */
 export const hashOf = (cluster) => `state=lab&${cluster}&do=skip~30000,pause`;
 
+/** Performs actions of live-lab.ts in the paused cluster, and pauses it again. */
+export async function act(page, actions) {
+  if (actions !== undefined) await page.evaluate((words) => globalThis.perform(['resume', ...words, 'pause']), actions);
+}
+
 /** Returns the number of steps of the replay. */
-export function reach(page, state) {
-  return page.evaluate(async (wish) => {
-    if (wish.do !== undefined) await globalThis.perform(['resume', ...wish.do, 'pause']);
-    return globalThis.show(wish);
-  }, state);
+export async function reach(page, state) {
+  await act(page, state.do);
+  return page.evaluate((wish) => globalThis.show(wish), state);
 }
 
 export async function setLook(page, theme, size) {

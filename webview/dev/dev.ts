@@ -13,7 +13,7 @@ import { applyTheme } from './themes.ts';
 // The toolkit reads its colours when the page has loaded. Import it here, because the view may be imported later.
 import '../theme/toolkit-elements.ts';
 import * as written from './written.ts';
-import { show, type Wish } from './show.ts';
+import { show, untilLoaded, type Wish } from './show.ts';
 
 const hash = new URLSearchParams(location.hash.slice(1));
 const state = hash.get('state') ?? 'ordinary';
@@ -60,9 +60,9 @@ const { view } = await import('../main.ts');
 view.conductor.chooseTab(hash.get('tab') === 'application' ? 'application' : 'cluster');
 
 if (live !== undefined) {
-  await perform(live, (hash.get('do') ?? 'deploy').split(','));
+  await perform(live, (hash.get('do') ?? 'deploy').split(',').filter(Boolean));
 }
-await new Promise((resolve) => setTimeout(resolve, 700));
+await untilLoaded(view, isLive ? undefined : scene);
 const conductor = view.conductor;
 if (hash.has('level')) {
   conductor.setDrawing({ level: levels.find((level) => level === hash.get('level')) ?? 'fit' });

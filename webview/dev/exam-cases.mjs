@@ -1,6 +1,6 @@
-// The tests of the page of mock exams, for `npm run tool -- view`.
+// The tests of the page of mock exams, for view.browser.test.ts.
 import assert from 'node:assert/strict';
-import { axeFindings } from './audit.mjs';
+import { axeFindings, keepScreenshot } from './audit.mjs';
 
 const themes = ['dark', 'light', 'hc', 'hclight'];
 
@@ -34,7 +34,7 @@ export const examUses = [
 
 async function audit(page, name, widths) {
   await page.evaluate((state) => globalThis.showExam(state), name);
-  for (const [index, theme] of themes.slice(0, process.argv.includes('--slice') ? 2 : 4).entries()) {
+  for (const [index, theme] of themes.slice(0, process.env.KUBELAB_SLICE === undefined ? 4 : 2).entries()) {
     await page.setViewportSize({ width: widths[index % 2], height: 680 });
     await page.evaluate((chosen) => globalThis.applyTheme(chosen, 1, false), theme);
     assert.deepEqual(await axeFindings(page), [], `${name}, ${theme}`);
@@ -42,7 +42,6 @@ async function audit(page, name, widths) {
       await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth),
       `${name} scrolls sideways`,
     );
-    if (process.argv.includes('--keep'))
-      await page.screenshot({ path: `out/view/exam-${name}-${theme}.png`, fullPage: true });
+    await keepScreenshot(page, `exam-${name}-${theme}`, { fullPage: true });
   }
 }

@@ -265,9 +265,6 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
       case 'introduce':
         await introduce(lab);
         break;
-      case 'wait':
-        await new Promise((resolve) => setTimeout(resolve, Number(argument)));
-        break;
       default:
         await performOther(lab, verb, argument);
     }

@@ -131,7 +131,13 @@ async function goToTop(page, where) {
 
 /** What the page shows, beside what the picture on screen really is. It waits until the view has its data. */
 async function observe(page) {
-  await page.waitForTimeout(120);
+  // The cluster answers in order, so after this round trip the view has what the last move has asked for.
+  await page.evaluate(async () => {
+    const nextFrame = () => new Promise((resolve) => requestAnimationFrame(resolve));
+    await nextFrame();
+    await globalThis.live.call('episodes', { limit: 1 });
+    await nextFrame();
+  });
   const snapshot = await page.waitForFunction(() => {
     const { store, isUpdatePending } = globalThis.view;
     const { goal, cursor, lab, levels, subject, flow, picture } = store.state;

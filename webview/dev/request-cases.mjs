@@ -1,4 +1,4 @@
-// The states of the picture of a request that `npm run tool -- view` checks, and what it does in them as a user.
+// The states of the picture of a request that view.browser.test.ts checks, and what it does in them as a user.
 import assert from 'node:assert/strict';
 import { shell } from './cluster-stories.mjs';
 import { choose } from './frame-actions.mjs';

@@ -1,15 +1,14 @@
-// The states of a folder's result that `npm run tool -- view` checks, and what it does in them as a user.
+// The states of a folder's result that view.browser.test.ts checks, and what it does in them as a user.
 import assert from 'node:assert/strict';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const sentence = (page, text) => page.locator('.card-sentence').filter({ hasText: text }).waitFor();
 
-// The diagram follows the cluster at its own pace, so the states wait for it.
 /** @type {({ name: string, do?: string[] } & Record<string, unknown>)[]} */
 const states = [
-  { name: 'result-question', do: ['folder~shop-folder.yaml@question', 'skip~60000', 'wait~2000'], report: 'result' },
-  { name: 'result-mistake', do: ['folder~shop-folder.yaml@mistake', 'skip~90000', 'wait~2000'], report: 'result' },
-  { name: 'result-healthy', do: ['folder~shop-folder.yaml', 'skip~60000', 'wait~2000'], report: 'result' },
+  { name: 'result-question', do: ['folder~shop-folder.yaml@question', 'skip~60000'], report: 'result' },
+  { name: 'result-mistake', do: ['folder~shop-folder.yaml@mistake', 'skip~90000'], report: 'result' },
+  { name: 'result-healthy', do: ['folder~shop-folder.yaml', 'skip~60000'], report: 'result' },
   { name: 'result-explained', report: 'result', open: true },
   { name: 'result-known', do: ['openFolder~shop-folder.yaml', 'skip~1000'], report: 'known' },
   {
@@ -41,7 +40,7 @@ const states = [
   },
   {
     name: 'result-policy: a call that a policy blocks is named once, and the sentence does not say that all is well',
-    do: ['folder~shop-folder.yaml@policy', 'skip~30000', 'wait~2000'],
+    do: ['folder~shop-folder.yaml@policy', 'skip~30000'],
     report: 'result',
     async use(page) {
       await sentence(page, 'One open question needs your answer');

@@ -10,8 +10,36 @@ import { boxesOfView } from '../../scripts/lib/lazy-bundles.mjs';
 const here = path.dirname(fileURLToPath(import.meta.url));
 const types = { '.html': 'text/html', '.json': 'application/json', '.js': 'text/javascript', '.yaml': 'text/yaml' };
 
-/** The bundles are written to `out`, which also holds recorded scenes. */
+/** Serves the page, and opens it in a browser of its own. Tests get their browser from Playwright Test instead. */
 export async function servePage(out, executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium') {
+  const site = await serveFiles(out);
+  const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--font-render-hinting=none'] });
+  return {
+    addFile: site.addFile,
+    async open(hash, viewport, deviceScaleFactor = 1) {
+      const page = await browser.newPage({ viewport, deviceScaleFactor });
+      page.setDefaultTimeout(120_000);
+      return { page, errors: await openState(page, site.url, hash) };
+    },
+    async close() {
+      await browser.close();
+      site.close();
+    },
+  };
+}
+
+/** `hash` selects the state (dev.ts, exam-states.ts). Returns a list that collects the errors of the page. */
+export async function openState(page, url, hash) {
+  const errors = [];
+  page.on('pageerror', (error) => errors.push(String(error)));
+  page.on('console', (message) => ['error', 'warning'].includes(message.type()) && errors.push(message.text()));
+  await page.goto(`${url}${hash.startsWith('exam=') ? 'exam' : 'dev'}.html#${hash}`);
+  await page.waitForFunction(() => globalThis.view !== undefined);
+  return errors;
+}
+
+/** The bundles are written to `out`, which also holds recorded scenes. */
+export async function serveFiles(out) {
   const work = path.join(out, 'page');
   mkdirSync(work, { recursive: true });
   /** @type {import('esbuild').BuildOptions} */
@@ -50,24 +78,10 @@ export async function servePage(out, executablePath = process.env.CHROMIUM ?? '/
   });
   await new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(undefined)));
   const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
-  const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--font-render-hinting=none'] });
   return {
+    url: `http://127.0.0.1:${port}/`,
     /** The action `file~NAME` then applies this text. The name must end with `.yaml`. */
     addFile: (name, text) => writeFileSync(path.join(work, name), text),
-    /** `hash` selects the state (dev.ts, exam-states.ts). `errors` collects the errors of the page. */
-    async open(hash, viewport, deviceScaleFactor = 1) {
-      const page = await browser.newPage({ viewport, deviceScaleFactor });
-      page.setDefaultTimeout(120_000);
-      const errors = [];
-      page.on('pageerror', (error) => errors.push(String(error)));
-      page.on('console', (message) => ['error', 'warning'].includes(message.type()) && errors.push(message.text()));
-      await page.goto(`http://127.0.0.1:${port}/${hash.startsWith('exam=') ? 'exam' : 'dev'}.html#${hash}`);
-      await page.waitForFunction(() => globalThis.view !== undefined);
-      return { page, errors };
-    },
-    async close() {
-      await browser.close();
-      server.close();
-    },
+    close: () => server.close().closeAllConnections(),
   };
 }

@@ -28,7 +28,7 @@ const names = ['lessons', 'drills']
   .flatMap((list) => readdirSync(path.join('walkthroughs', list)).map((name) => `${list}/${name}`))
   .filter((name) => wishes.length === 0 || wishes.some((wish) => name.startsWith(wish)));
 const site = await servePage(out, await ensureChromium(console.log));
-const { page, errors } = await site.open('state=lab&workers=1&do=wait~0', { width: 510, height: 660 });
+const { page, errors } = await site.open('state=lab&workers=1&do=', { width: 510, height: 660 });
 await page.emulateMedia({ reducedMotion: 'reduce' });
 const shots = [];
 let sheets = 0;

@@ -85,7 +85,7 @@ const site = await servePage(out);
 for (const [name, file] of Object.entries(files)) site.addFile(name, readFileSync(file, 'utf8'));
 const isWanted = ({ name }) => wishes.length === 0 || wishes.includes(name);
 for (const story of stories.filter((states) => states.some(isWanted))) {
-  const { page, errors } = await site.open('state=lab&do=wait~0&tab=application', { width: 530, height: 400 });
+  const { page, errors } = await site.open('state=lab&do=&tab=application', { width: 530, height: 400 });
   for (const state of story.slice(0, story.findLastIndex(isWanted) + 1)) {
     await page.evaluate((actions) => globalThis.perform(actions), state.do);
     for (const size of isWanted(state) ? state.sizes : []) await shoot(page, state, size);

@@ -5,6 +5,7 @@ import type { Tab } from '../protocol.ts';
 import { shownFlow, subjectKey } from '../store/subject.ts';
 import type { ClusterView } from '../screens/cluster-view.ts';
 import type { LiveLab } from './live-lab-types.ts';
+import type { Scene } from './scene.ts';
 import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
 import { shownRequest } from '../store/shown-request.ts';
 import type { PathPlace } from '../../lab-cluster/pictures/request/request-types.ts';
@@ -33,6 +34,18 @@ export interface Wish {
   readonly taught?: readonly PartKind[];
   readonly drill?: boolean;
   readonly atUs?: number | undefined;
+}
+
+/** Waits until a new view has the state of its cluster, and the picture and the replay of its scene. */
+export async function untilLoaded(view: ClusterView, scene: Scene | undefined): Promise<void> {
+  const { store } = view;
+  const phase = scene === undefined ? 'running' : scene.lab?.phase;
+  await until(() => store.state.lab?.phase === phase);
+  if (phase === 'running') {
+    await until(() => store.state.hasPicture && document.querySelector('.time-bar') !== null);
+    if (scene?.episode !== undefined && scene.flow !== undefined) await until(() => store.state.flow !== undefined);
+  }
+  await view.updateComplete;
 }
 
 /** Returns the number of steps. */
@@ -79,6 +92,7 @@ export async function show(view: ClusterView, live: LiveLab | undefined, wish: W
       state.explained === subjectKey(state)
     );
   });
+  if (wish.report === 'result') await until(() => hasNewestDiagram(view, live));
   if (wish.box !== undefined) {
     conductor.boxes.open(wish.box);
     await until(() => levelOf(store.state, 'box')?.box !== undefined && document.querySelector('.box-screen') !== null);
@@ -125,6 +139,23 @@ async function hasNewestFlow({ store }: ClusterView, live: LiveLab | undefined):
   if (live === undefined || newest === undefined) return true;
   const { root, steps } = await live.call('flow', { root: newest.root });
   return store.state.flow?.root === root && store.state.flow.steps.at(-1)?.atUs === steps.at(-1)?.atUs;
+}
+
+/** The diagram follows the cluster at its own pace. */
+async function hasNewestDiagram({ store }: ClusterView, live: LiveLab | undefined): Promise<boolean> {
+  const newest = await live?.call('application', {});
+  return newest === undefined || sortedJson(store.state.application?.diagram) === sortedJson(newest.diagram);
+}
+
+/** A diagram that is put together from changes has its fields in another order. */
+function sortedJson(value: unknown): string {
+  return JSON.stringify(value, (_key, part: unknown) =>
+    part?.constructor === Object
+      ? Object.entries(part)
+          .filter(([, field]) => field !== undefined)
+          .toSorted(([a], [b]) => (a < b ? -1 : 1))
+      : part,
+  );
 }
 
 async function until(isReached: () => boolean | Promise<boolean>): Promise<void> {

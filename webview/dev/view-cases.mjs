@@ -1,4 +1,4 @@
-// The states of the cluster view that `npm run tool -- view` checks, and what it does in the view as a user.
+// The states of the cluster view that view.browser.test.ts checks, and what it does in the view as a user.
 import assert from 'node:assert/strict';
 import { inBoxes } from './box-cases.mjs';
 import { choose } from './frame-actions.mjs';
@@ -6,7 +6,7 @@ import { walkStory } from './random-walk.mjs';
 import { requestStory } from './request-cases.mjs';
 import { resultStory } from './result-cases.mjs';
 import { hashOf, stories } from './cluster-stories.mjs';
-import { workloadStory } from './workload-cases.mjs';
+import { workloadStories } from './workload-cases.mjs';
 import { whatIfStory } from './what-if-cases.mjs';
 
 const cuts = ['etcd-0@etcd-1', 'etcd-0@etcd-2', 'etcd-1@etcd-2'].map((link) => `fault~cut-link@${link}`);
@@ -175,7 +175,7 @@ const withProblems = [
     },
   },
   { name: 'webhook', do: ['webhook', 'skip~20000', 'deploy~24', 'skip~20000'], step: 2 },
-  { name: 'rollout', do: ['roll', 'skip~30000'] },
+  { name: 'slow-rollout', do: ['roll', 'skip~30000'] },
   { name: 'etcd-member', select: 'etcd-1', open: true },
   { name: 'etcd-partition', do: [...cuts, 'skip~5000'] },
   {
@@ -242,7 +242,7 @@ export const cases = [
   { hash: hashOf('workers=3'), states: inApplication },
   { hash: hashOf('workers=2'), states: inBoxes },
   { hash: hashOf(whatIfStory.cluster), states: whatIfStory.states },
-  { hash: hashOf(workloadStory.cluster), states: workloadStory.states },
+  ...workloadStories.map((states) => ({ hash: hashOf('workers=3'), states })),
   { hash: hashOf(requestStory.cluster), states: requestStory.states },
   { hash: hashOf(resultStory.cluster), states: resultStory.states },
   { hash: hashOf(walkStory.cluster), states: walkStory.states },

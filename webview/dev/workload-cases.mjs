@@ -1,4 +1,4 @@
-// The states of a workload's box that `npm run tool -- view` checks, and what it does in them as a user.
+// The states of a workload's box that view.browser.test.ts checks, and what it does in them as a user.
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { shell } from './cluster-stories.mjs';
@@ -76,10 +76,7 @@ const uses = [
 
 const typical = ['rollout', 'stuck', 'stateful', 'job', 'autoscaler', 'daemon', 'cron'];
 
-export const workloadStory = {
-  cluster: 'workers=3',
-  states: [...typical.map((key) => stateOf(key)), recreate, ...uses],
-};
+export const workloadStories = [...typical.map((key) => [stateOf(key)]), [recreate, ...uses]];
 
 const replay = { ...stateOf('rollout', 'replay'), step: 'Deployment' };
 

@@ -8,17 +8,16 @@ import { editedText, solutionSteps } from './solution-steps.ts';
 import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 import type { LessonFolder } from '../../../lab-cluster/index.ts';
 
-export { newProfile, PageTab, serveSite } from './driver.ts';
-
+/** How long the learner watches before they speed the cluster up. Nothing has to happen within this time. */
 const PATIENCE_MS = 8000;
 
-export type Counts = Record<'answers' | 'run' | 'terminal' | 'editor' | 'apply', number>;
+/** Numbers the scripts, so that the end of each one can be told from the earlier ones. */
+let scripts = 0;
 
-/** The tab must show the first task, and each task must have an explanation. Returns how often each means was used. */
-export async function solveLesson(tab: PageTab, folder: string): Promise<Counts> {
+/** The tab must show the first task, and each task must have an explanation. */
+export async function solveLesson(tab: PageTab, folder: string): Promise<void> {
   const { tasks, files, kind, project } = lessonAt(folder);
   const { lesson, page } = tab;
-  const counts: Counts = { answers: 0, run: 0, terminal: 0, editor: 0, apply: 0 };
   const lastRequired = tasks.findLastIndex(({ isOptional }) => !isOptional);
   for (const [index, { question, solution }] of tasks.entries()) {
     await lesson
@@ -32,24 +31,20 @@ export async function solveLesson(tab: PageTab, folder: string): Promise<Counts>
         .check();
       await tab.press('Submit answer');
       await lesson.getByRole('radio').first().waitFor({ state: 'detached' });
-      counts.answers += 1;
     }
     const isLast = index === tasks.length - 1;
     const passed =
       isLast || index === lastRequired
         ? lesson.locator('.banner.passed')
         : lesson.getByRole('button', { name: 'Next task' });
-    if (isLast && project !== undefined) await writeSolution(tab, files, project.solved, counts);
+    if (isLast && project !== undefined) await writeSolution(tab, files, project.solved);
     const steps = solutionSteps(solution, Object.keys(files));
     const runButton = lesson.getByRole('button', { name: `Run ${solution.trim()}`, exact: true });
     if (steps.length === 1 && (await runButton.count()) === 1) {
       await runButton.click();
-      counts.run += 1;
     } else {
       for (const step of steps) {
-        counts[step.in] += 1;
-        if (step.in === 'terminal')
-          await runScript(tab, step.script, counts.terminal, step === steps.at(-1) ? passed : undefined);
+        if (step.in === 'terminal') await runScript(tab, step.script, step === steps.at(-1) ? passed : undefined);
         else {
           await tab.openFile(step.file);
           await page.getByRole('tab').first().click();
@@ -63,28 +58,27 @@ export async function solveLesson(tab: PageTab, folder: string): Promise<Counts>
     await (isLast && project ? passed.waitFor() : hurry(tab, passed.waitFor()));
     if (!isLast) await tab.press(index === lastRequired ? /^Optional task/ : 'Next task');
   }
-  return counts;
 }
 
 /** Turns the reference files at the start of a milestone into those at its end. */
-async function writeSolution(tab: PageTab, start: LessonFolder, solved: LessonFolder, counts: Counts): Promise<void> {
+async function writeSolution(tab: PageTab, start: LessonFolder, solved: LessonFolder): Promise<void> {
   const removals = Object.keys(start).flatMap((file) => (file in solved ? [] : [`rm ${file}`]));
   const additions = Object.keys(solved).flatMap((file) =>
     file in start ? [] : [`mkdir -p $(dirname ${file}); touch ${file}`],
   );
   const script = [...removals, ...additions].join('\n');
-  if (script !== '') await runScript(tab, script, ++counts.terminal, undefined);
+  if (script !== '') await runScript(tab, script, undefined);
   for (const [file, text] of Object.entries(solved)) {
     if (start[file] === text) continue;
     await tab.openFile(file);
     await tab.replaceText(text);
-    counts.editor += 1;
   }
   await tab.page.getByRole('tab').first().click();
 }
 
 /** A task that has `passed` may pause the cluster for the next question, and with it the script. */
-async function runScript(tab: PageTab, script: string, number: number, passed: Locator | undefined): Promise<void> {
+async function runScript(tab: PageTab, script: string, passed: Locator | undefined): Promise<void> {
+  const number = ++scripts;
   await tab.untilTerminalShows(/\$\s*$/);
   const input = tab.terminal.locator('textarea');
   // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
