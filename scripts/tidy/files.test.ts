@@ -57,6 +57,16 @@ const allowedHosts = [
   /^(?:(?:www\.)?google\.com|info\.cern\.ch|192\.0\.2\.\d+)$/,
 ];
 
+/** Each of these helpers of the tests in real time may have one timer, for the given purpose. */
+const allowedTimers = {
+  'extension/test/drive/workbench-actions.ts': 'the pause between two reads of a state',
+  'extension/test/life/screen.ts': 'the pause between two reads of a state',
+  'extension/test/suite/editor.ts': 'the pause between two reads of a state',
+  'extension/test/web-app/solve-lesson.ts': 'an input: the learner speeds the cluster up after a while',
+  'extension/web-app/storage/storage.browser.test.ts': 'an input: the messages of a tab arrive late',
+  'webview/dev/show.ts': 'the pause between two reads of a state',
+};
+
 describe('files', () => {
   test('the top level contains only planned folders and settings', () => {
     const folders = new Set(files.filter((file) => file.includes('/')).map((file) => file.slice(0, file.indexOf('/'))));
@@ -154,9 +164,20 @@ describe('files', () => {
     expect(leaks).toEqual([]);
   });
 
-  test('tests in browsers wait for a state, never for a time', () => {
-    const steps = sources.filter(({ file }) => /^extension\/test\/(?!bench\/)|\.browser\.test\.ts$/.test(file));
-    expect(steps.filter(({ text }) => text.includes('waitForTimeout(')).map(({ file }) => file)).toEqual([]);
+  test('tests in browsers and in VS Code wait for a state, never for a time', () => {
+    const inRealTime =
+      /^(?:extension\/test\/(?!bench\/|stand-in\/)|webview\/dev\/).*\.(?:ts|mjs)$|\.browser\.test\.ts$/;
+    // These measure or take screenshots, and no test uses them.
+    const tools = /^webview\/dev\/(?:shoot|measure|play-lesson)/;
+    const timer = /\bwaitForTimeout\(|(?<!\.)\bsetTimeout\(|\bsleep\(|\b(?:delay|slowMo):/;
+    const steps = files.filter((file) => inRealTime.test(file) && !tools.test(file)).map(readSource);
+    const timers = steps.flatMap(({ file, text }) =>
+      codeOnly(text)
+        .split('\n')
+        .filter((line) => timer.test(line))
+        .map(() => file),
+    );
+    expect(timers).toEqual(Object.keys(allowedTimers));
     expect(steps.length).toBeGreaterThan(10);
   });
 

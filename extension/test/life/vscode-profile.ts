@@ -1,5 +1,5 @@
 // A long life in a real VS Code. A restart ends its server and its browser.
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { sampleSeeds } from '../../../lab-cluster/testing/slice.ts';
@@ -96,6 +96,8 @@ export class VscodeScreen extends Screen {
   }
 
   async savedFile(start: () => Promise<void>): Promise<string> {
+    // The dialog ignores Enter until it has listed this folder. It may be empty, so it gets an entry to wait for.
+    const marker = mkdtempSync(path.join(this.#folder, '0-listed-'));
     await start();
     const input = this.#page.locator('.quick-input-widget:visible input').first();
     const name = path.basename(
@@ -108,13 +110,10 @@ export class VscodeScreen extends Screen {
     // The dialog proposes the user's real home folder.
     const file = path.join(this.#folder, name);
     await input.fill(file);
-    // It ignores Enter while it lists the other folder.
-    const accept = () => input.press('Enter', { timeout: 2000 }).catch(() => undefined);
-    await until(
-      'the end of the dialog',
-      () => accept().then(() => input.count()),
-      (count) => count === 0,
-    );
+    await this.#page.locator('.quick-input-widget:visible').getByText(path.basename(marker)).waitFor();
+    await input.press('Enter');
+    await input.waitFor({ state: 'hidden' });
+    rmdirSync(marker);
     await this.see('home', '.hand-in', `Saved as ${name}`);
     return readFileSync(file, 'utf8');
   }

@@ -1,5 +1,5 @@
 // Uses the frame of the page as a user does: its header, its address and the keyboard. It also runs axe.
-import { expect, type Locator } from '@playwright/test';
+import { expect, type Frame, type Locator } from '@playwright/test';
 import { axeFindings } from '../drive/lesson.ts';
 import type { PageTab } from './driver.ts';
 
@@ -30,9 +30,23 @@ export function untilFocused(target: Locator): Promise<void> {
 export async function tabTo({ page }: PageTab, target: Locator): Promise<void> {
   for (let keys = 0; !(await hasFocus(target)); keys++) {
     if (keys === MAX_KEYS) throw new Error(`Tab does not reach ${String(target)}`);
-    // The focus reaches another frame a moment later.
-    await page.keyboard.press('Tab', { delay: 100 });
+    await page.keyboard.press('Tab');
+    await expect.poll(() => isFocusBetweenFrames(page.mainFrame()), { intervals: [20] }).toBe(false);
   }
+}
+
+/** A frame in another process gets or gives up the focus with a message. Until that arrives, no element has it. */
+async function isFocusBetweenFrames(frame: Frame): Promise<boolean> {
+  const active = await frame.evaluateHandle(() => document.activeElement);
+  const inner = await active.asElement()?.contentFrame();
+  if (inner) return isFocusBetweenFrames(inner);
+  // After the last element of the page, its body has the focus. So has the body of a frame without any controls.
+  if (frame.parentFrame() === null) return false;
+  return frame.evaluate(
+    () =>
+      !document.hasFocus() ||
+      (document.activeElement === document.body && document.querySelector('a[href], button, input') !== null),
+  );
 }
 
 const THEMES = {

@@ -1,7 +1,7 @@
 // The table of the scenes from which `npm run tool -- pictures` makes media/manual/NAME.png, and the function that
 // takes one picture.
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { Browser, Locator } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { until } from '../../drive/workbench-actions.ts';
 import { newProfile, PageTab, serveSite } from '../driver.ts';
 import { clusterScenes } from './cluster-scenes.ts';
 import { courseScenes } from './course-scenes.ts';
@@ -9,9 +9,6 @@ import type { Scene } from './scene.ts';
 import { toolScenes } from './tool-scenes.ts';
 
 export const scenes: Readonly<Record<string, Scene>> = { ...courseScenes, ...clusterScenes, ...toolScenes };
-
-/** A diagram gets its layout a moment after its card, and no element says when. */
-const SETTLE_MS = 2000;
 
 /** If the scene fails, `file` shows the whole window. */
 export async function takePicture(browser: Browser, scene: Scene, file: string): Promise<void> {
@@ -30,12 +27,38 @@ export async function takePicture(browser: Browser, scene: Scene, file: string):
     });
     // No tooltip belongs to the corner.
     await tab.page.mouse.move(0, 0);
-    await sleep(SETTLE_MS);
+    await untilDrawn(tab.page);
     await tab.page.screenshot({ path: file, ...(parts && { clip: await rectangleAround(parts, scene.margin ?? 0) }) });
   } finally {
     await profile.close();
     site.close();
   }
+}
+
+async function untilDrawn(page: Page): Promise<void> {
+  const shown = await page.locator('iframe[data-view]:visible').elementHandles();
+  for (const frame of [page.mainFrame(), ...(await Promise.all(shown.map((element) => element.contentFrame())))])
+    await until(
+      'a finished layout',
+      () => frame?.evaluate(isDrawn),
+      (isDone) => isDone !== false,
+    );
+}
+
+interface ClusterView extends Element {
+  readonly store: { readonly state: Record<'cursor' | 'goal', unknown> };
+}
+
+/** It runs in a frame. The pictures have the moment that the user chose, and their parts have stopped moving. */
+async function isDrawn(): Promise<boolean> {
+  const places = (): string =>
+    JSON.stringify([...document.querySelectorAll('svg text')].map((text) => text.getBoundingClientRect()));
+  await document.fonts.ready;
+  const before = places();
+  await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+  const { cursor, goal } = document.querySelector<ClusterView>('kl-cluster-view')?.store.state ?? {};
+  const isEmpty = document.querySelector('kl-application:not(:has([data-part])), kl-box:not(:has(text))') !== null;
+  return JSON.stringify(cursor) === JSON.stringify(goal) && !isEmpty && places() === before;
 }
 
 async function rectangleAround(
