@@ -1,4 +1,4 @@
-// Tests how often the lab sends the picture of a large cluster.
+// Tests when the lab sends a picture.
 import { expect, test } from 'vitest';
 import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
 import { deploymentManifest } from '../testing/fixtures/manifests.ts';
@@ -28,4 +28,23 @@ test('sends a large picture less often than a small one, and always its last sta
   await create('many', 160);
   await lab.ask('skip', { ms: 30_000 });
   expect(await picturesOfChanges('large')).toBeLessThan(small * 0.75);
+});
+
+test('a paused cluster’s picture gets a deadline that is noted after the last write', async () => {
+  const lab = new HostedLab();
+  await lab.ask('start', { workers: 3 });
+  const body = deploymentManifest('web', 3);
+  await lab.ask('api', { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body });
+  await lab.ask('pause', null);
+  await lab.ask('skip', { ms: 30_000 });
+  await lab.ask('fault', { action: 'apply', fault: 'switch-off', target: 'node-1' });
+  await lab.ask('follow', { on: true });
+  const { due = [] } = await lab.ask('picture', { cursor: { at: 'live' } });
+  await lab.ask('skip', { ms: Math.floor(((due[0]?.atUs ?? 0) - lab.state.timeUs) / 1000) });
+  for (let ms = 0; ms < 130; ms++) {
+    await lab.ask('skip', { ms: 1 });
+    await lab.platform.advance(300);
+  }
+  const sent = lab.deltas.findLast((delta) => delta.due !== undefined)?.due ?? [];
+  expect(sent.map(({ kind }) => kind)).toEqual(['eviction']);
 });

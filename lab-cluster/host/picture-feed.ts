@@ -1,4 +1,5 @@
 // Sends the changes of the picture to the cluster view while it is open, at a limited rate.
+import { countDeadlines } from '../base/sim/deadlines.ts';
 import { withoutCauses } from '../explain/symptoms/picture.ts';
 import { withVerdicts } from '../explain/view-model/verdict-rows.ts';
 import { type Cluster, createPictureDiffer, etcdSignature, type Micros, type Verdicts } from '../index.ts';
@@ -87,6 +88,8 @@ export class PictureFeed implements LabFeature {
   /** A text that changes when the picture may have changed. A picture of the past never changes. */
   #signature(cluster: Cluster): string {
     if (this.#cursor.at === 'past') return `past ${this.#cursor.timeUs}`;
-    return `live ${cluster.revision} ${cluster.lifeCount}${etcdSignature(cluster.parts)}`;
+    // A controller notes a deadline only after the write that leads to it.
+    const deadlines = countDeadlines(cluster.parts.kernel);
+    return `live ${cluster.revision} ${cluster.lifeCount} ${deadlines}${etcdSignature(cluster.parts)}`;
   }
 }

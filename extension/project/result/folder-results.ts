@@ -121,7 +121,9 @@ export class FolderResults implements vscode.Disposable {
     this.#seenAction = lab.state?.newest ?? 0;
     const basis = this.#basis;
     const actions = await lab.call('actions', { limit: 5 });
-    const isChanged = actions.some(({ kind, root, isIncidental }) => kind === 'change' && root > seen && !isIncidental);
+    const isChanged = actions
+      .filter(({ isIncidental, isRequest }) => !isIncidental && !isRequest)
+      .some(({ kind, root }) => kind === 'change' && root > seen);
     if (!isChanged || basis !== this.#basis) return;
     this.#isOvertaken = true;
     this.#publish();

@@ -409,6 +409,7 @@ test.each<[string, Record<string, string>, string, readonly string[]]>([
       ]);
       expect([...lines.hops.slice(-2), ...lines.databases]).toEqual(['web.yaml:24', 'web.yaml:18', 'web.yaml:19']);
       expect(user.window.panels.find(appPageType)).toBeUndefined();
+      expect(stateInPage(user).result?.isOvertaken).toBe(false);
     }),
 );
 

@@ -37,6 +37,11 @@ export function openDeadlines(place: Place, nowUs: Micros): readonly NotedDeadli
   return [...bookOf(place).notes.values()].filter((note) => isOpen(note, nowUs));
 }
 
+/** Includes some that have passed. It tells observers cheaply that there is a new one. */
+export function countDeadlines(place: Place): number {
+  return bookOf(place).notes.size;
+}
+
 function isOpen({ deadline, owner }: NotedDeadline, nowUs: Micros): boolean {
   return deadline.atUs > nowUs && owner.isAlive();
 }

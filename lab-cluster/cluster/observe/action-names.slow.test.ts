@@ -4,6 +4,7 @@ import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import { bootToIdle } from '../boot-to-idle.ts';
 import type { Cluster, Input } from '../cluster-types.ts';
 import { createCluster } from '../create-cluster.ts';
+import { requestAction } from '../inputs/request-action.ts';
 import { replay } from '../time/replay.ts';
 import { inputEntry, inputIn } from '../time/session-format.ts';
 import { parseTaggedJson, taggedJson } from '../time/session-json.ts';
@@ -140,4 +141,12 @@ test('a write that the API server refuses is marked, and an accepted one is not'
     true,
     false,
   ]);
+});
+
+test('a request that is still on its way is marked as one, so that nobody takes it for a change', () => {
+  shell.run('kubectl run far --image=nginx --port=80; kubectl expose pod far --type=NodePort; sleep 20');
+  const before = cluster.newestEpisode;
+  cluster.act(requestAction({ service: 'default/far' }));
+  while (cluster.newestEpisode === before) cluster.step();
+  expect(cluster.actions(1)[0]).toMatchObject({ kind: 'change', isRequest: true });
 });

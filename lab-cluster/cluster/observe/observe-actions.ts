@@ -19,6 +19,9 @@ interface Known extends Partial<ListedEpisode> {
   readonly isMetrics?: boolean;
 }
 
+/** Those of the inputs that send a packet, and that open an application. */
+const REQUEST_VERBS: ReadonlySet<string> = new Set(['send', 'open']);
+
 /** Newest first. `limit` applies to each kind, so that reads do not push out changes. */
 export function listActions(parts: ClusterParts, list: EpisodeList, limit: number): readonly ActionRow[] {
   const { kernel, store, ownWork } = parts;
@@ -40,6 +43,7 @@ export function listActions(parts: ClusterParts, list: EpisodeList, limit: numbe
       startUs: span.startUs,
       ...(times > 1 && { times }),
       ...(kind === 'change' && hasRefusedWrite(known) && { isRefused: true }),
+      ...(kind === 'change' && REQUEST_VERBS.has(span.verb) && { isRequest: true }),
       ...(kind === 'change' && mark === undefined && isIncidental(span, store) && { isIncidental: true }),
     });
   };

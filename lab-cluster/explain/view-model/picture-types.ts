@@ -393,6 +393,8 @@ export interface ActionRow {
   readonly isRefused?: true;
   /** kubectl did it for a test pod, whose request is the real action. */
   readonly isIncidental?: true;
+  /** Of a change: it only sends a request to the application. Once that has a record, its kind is `packet`. */
+  readonly isRequest?: true;
   /** Of a request: the user's verb and its target, such as `curl orders`. */
   readonly label?: string;
   /** Of a request: it got an error, or no answer. */
