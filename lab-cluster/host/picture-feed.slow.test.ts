@@ -41,8 +41,10 @@ test('a paused cluster’s picture gets a deadline that is noted after the last 
   await lab.ask('follow', { on: true });
   const { due = [] } = await lab.ask('picture', { cursor: { at: 'live' } });
   await lab.ask('skip', { ms: Math.floor(((due[0]?.atUs ?? 0) - lab.state.timeUs) / 1000) });
-  for (let ms = 0; ms < 130; ms++) {
-    await lab.ask('skip', { ms: 1 });
+  // The node gets its taint a tenth of a second later.
+  await lab.ask('skip', { ms: 100 });
+  for (let step = 0; step < 200; step++) {
+    await lab.ask('skip', { ms: 0.2 });
     await lab.platform.advance(300);
   }
   const sent = lab.deltas.findLast((delta) => delta.due !== undefined)?.due ?? [];
