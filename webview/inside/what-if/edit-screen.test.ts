@@ -1,6 +1,7 @@
 // Tests what the card of a trial says once the cluster or its file has changed.
 import { expect, test } from 'vitest';
 import { hashText } from '../../../lab-cluster/base/text/hash-text.ts';
+import { packetFlow } from '../../dev/written-flows.ts';
 import type { Screen } from '../../frame/screen.ts';
 import type { ScreenContext } from '../../screens/screen-parts.ts';
 import { basisOf } from '../../store/basis.ts';
@@ -10,7 +11,7 @@ import type { Trial } from '../../store/opened-box.ts';
 import { initialState } from '../../store/view-state.ts';
 import { pass } from '../../testing/browser.ts';
 import { connect } from '../../testing/open-view.ts';
-import { smallScene, WEB } from '../../testing/pictures.ts';
+import { smallScene, WEB, walkOf } from '../../testing/pictures.ts';
 import { editScreen } from './edit-screen.ts';
 import type { ResultScreens } from './result-screen.ts';
 
@@ -25,6 +26,17 @@ test.each([
   const context = { view, conductor: { boxes: { whatIfs: {} } } } as unknown as ScreenContext;
   const results = { screenOf: () => ({ story: { sentence: 'Better' } }) as Screen } as unknown as ResultScreens;
   expect(editScreen(context, trial, results).story.sentence).toContain(sentence);
+});
+
+test('the trail of a trial names the request to which Back leads', async () => {
+  const answers = { beginWhatIfEdit: () => ({ stage: 'done', comparison: { changes: [] } }) };
+  const view = await connect(smallScene, { answers });
+  await view.receive({ type: 'showPacket', walk: walkOf(['client'], { flow: packetFlow }) });
+  await view.receive({ type: 'tryEdit', question: { broken: WEB } });
+  const context = { view: view.state, conductor: view.conductor } as ScreenContext;
+  const results = { screenOf: (_: unknown, { trail }: Screen) => ({ trail }) } as unknown as ResultScreens;
+  const { trail } = editScreen(context, levelOf(view.state, 'trial') as Trial, results);
+  expect(trail.map(({ label }) => label)).toEqual([packetFlow.title, expect.stringMatching(/^What if/)]);
 });
 
 test('a trial hides its result once its file has changed, and runs again with the new text', async () => {

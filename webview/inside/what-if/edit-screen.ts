@@ -6,7 +6,7 @@ import type { TrialQuestion } from '../../protocol.ts';
 import { nameOf } from '../../store/format.ts';
 import type { Trial } from '../../store/opened-box.ts';
 import { markedText } from '../../store/steps.ts';
-import type { ScreenContext } from '../../screens/screen-parts.ts';
+import { replayCrumbs, type ScreenContext } from '../../screens/screen-parts.ts';
 import { boxTrail } from '../box-trail.ts';
 import type { ResultScreens } from './result-screen.ts';
 import { editedFile, isOutdated, withPresentTexts } from '../../store/basis.ts';
@@ -20,7 +20,7 @@ export function editScreen(context: ScreenContext, whatIf: Trial, results: Resul
   // The crumb of a box already names what is repaired.
   const isRepairInBox = box !== undefined && 'broken' in whatIf.question;
   const own = { label: isRepairInBox ? 'Repair' : `What if: ${titleOf(whatIf.question)}`, leave: closeEdit };
-  const trail = [...(box === undefined ? [] : boxTrail(context, box)), own];
+  const trail = [...(box === undefined ? replayCrumbs(context) : boxTrail(context, box)), own];
   const comparison = shownComparison(view);
   // The picture has verdicts too, and they must not stand beside a text that wasn't tried.
   const edited = editedFile(whatIf.question, view.triedFiles);
