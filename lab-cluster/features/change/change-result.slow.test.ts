@@ -351,13 +351,16 @@ describe('the page of a known image', () => {
     expect(outcome, lines.join()).toBe('passed');
   });
 
-  test('is an open question if an unknown image that calls its server now answers', async () => {
-    const proxy = workload({ name: 'cart', main: `${PORT}, env: [{name: UPSTREAM_URL, value: "http://inner"}]` });
-    const inner = service({ name: 'inner', app: 'orders' });
-    const { outcome, lines } = await changed(workload({ image: KNOWN }) + inner + proxy + turned);
-    expect(lines, lines.join()).toContain('may-fail page-changed orders');
-    expect(outcome, lines.join()).toBe('not-judged');
-  });
+  test.each(['env: [{name: UPSTREAM_URL, value: "http://inner"}]', 'args: ["--upstream=http://inner"]'])(
+    'is an open question if an unknown image with %s now answers',
+    async (setting) => {
+      const proxy = workload({ name: 'cart', main: `${PORT}, ${setting}` });
+      const inner = service({ name: 'inner', app: 'orders' });
+      const { outcome, lines } = await changed(workload({ image: KNOWN }) + inner + proxy + turned);
+      expect(lines, lines.join()).toContain('may-fail page-changed orders');
+      expect(outcome, lines.join()).toBe('not-judged');
+    },
+  );
 
   test('is not lost if several new workloads replace its own', async () => {
     const replaced = `«${workload({ image: KNOWN })}|${workload({ name: 'cart' })}${workload({ name: 'api' })}»`;

@@ -73,7 +73,7 @@ export function commandsOf(words: readonly Setting[]): readonly (readonly Word[]
   const script = isInline && isShellName(words[0]?.text ?? '') ? operands[0] : undefined;
   const statements = script && statementsOf(script.text);
   if (script === undefined || statements === undefined)
-    return [words.map((setting, index) => ({ text: index === 0 ? baseName(setting.text) : setting.text, setting }))];
+    return [words.map((setting, index) => ({ text: index === 0 ? programIn(setting.text) : setting.text, setting }))];
   return statements.flatMap(({ words: [program, ...rest], inputs, loop = 'for' }) =>
     program === undefined
       ? []
@@ -85,6 +85,11 @@ export function commandsOf(words: readonly Setting[]): readonly (readonly Word[]
           })),
         ],
   );
+}
+
+/** Without the image's entry point, the first word may be an option, whose value can have slashes too. */
+function programIn(first: string): string {
+  return first.startsWith('-') ? first : baseName(first);
 }
 
 /** All ports of a command line. Undefined if it starts a program that is not known here. */
