@@ -95,7 +95,7 @@ function keptFolder(folder: string): KeptFolder {
   return {
     hold: () => holdLock(`kubelab ${folder}`),
     names: async () => ((await retried(() => files.list(folder).catch(unlessMissing))) ?? []).map(({ name }) => name),
-    read: (name) => retried(() => files.readText(`${folder}/${name}`).catch(unlessMissing)),
+    read: (name) => retried(() => files.readSource(`${folder}/${name}`).catch(unlessMissing)),
     write: (name, text) => files.writeText(`${folder}/${name}`, text),
     remove: async (name) => vscode.workspace.fs.delete(uriOfPath(`${folder}/${name}`)).then(undefined, unlessMissing),
   };

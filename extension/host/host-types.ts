@@ -76,8 +76,9 @@ export interface Files {
   exists(path: string): Promise<boolean>;
   list(folder: string): Promise<readonly FolderEntry[]>;
   sizeOf(file: string): Promise<number>;
+  /** Rejects a file with an invalid byte. */
   readText(file: string): Promise<string>;
-  /** Unlike `readText`, it accepts invalid bytes, and keeps them as `sourceText` does. */
+  /** Reads a file that may have invalid bytes, and keeps them as `sourceText` does. */
   readSource(file: string): Promise<string>;
   /**
    * For shipped files that delay a page. Undefined if the host must fetch the file first. The indexes of the course are

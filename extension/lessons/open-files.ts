@@ -50,7 +50,7 @@ function untilSaved(document: vscode.TextDocument): Promise<void> {
  */
 export async function reloadFiles(folder: string): Promise<void> {
   for (const document of documentsIn(folder)) {
-    const text = await host.files.readText(host.pathOf(document.uri)).catch(() => undefined);
+    const text = await host.files.readSource(host.pathOf(document.uri)).catch(() => undefined);
     // A write through VS Code makes it reload the document.
     if (text !== undefined && text !== document.getText())
       await vscode.workspace.fs.writeFile(document.uri, await vscode.workspace.fs.readFile(document.uri));

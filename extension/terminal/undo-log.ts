@@ -53,7 +53,7 @@ export class UndoLog {
 
   /** Removes a damaged record, so that it does not block the earlier ones. */
   async read(name: string): Promise<UndoRecord> {
-    const text = await host.files.readText(host.path.join(this.#storage, name));
+    const text = await host.files.readSource(host.path.join(this.#storage, name));
     try {
       return JSON.parse(text) as UndoRecord;
     } catch {

@@ -29,7 +29,7 @@ export class Sample {
   static async create(app: App): Promise<Sample> {
     const text = await sampleText(app, firstSample);
     const read = (uri: vscode.Uri): Promise<string | undefined> =>
-      host.files.readText(host.pathOf(uri)).catch(() => undefined);
+      host.files.readSource(host.pathOf(uri)).catch(() => undefined);
     const [namesake] = (vscode.workspace.workspaceFolders ?? []).map(({ uri }) =>
       vscode.Uri.joinPath(uri, firstSample),
     );

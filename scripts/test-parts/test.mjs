@@ -19,6 +19,9 @@ import { openPassedParts } from './passed-parts.mjs';
 import { blockedResult, runPart } from './run-part.mjs';
 import { groupsOf, isFirst } from './schedule.mjs';
 
+// A leftover filter would let a part pass with only a few of its tests.
+delete process.env.KUBELAB_SUITE;
+
 const started = performance.now();
 const flags = readFlags(['all', 'list', 'again', 'ci'], {}, { allowsWords: true });
 const isWholeRun = flags.all && !flags.ci && flags.words.length === 0;

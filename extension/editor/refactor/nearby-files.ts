@@ -1,6 +1,6 @@
 // Reads the files of a folder for a rename, which the manifest worker doesn't have.
 import { vscode } from '../../vscode.ts';
-import { shownText } from '../../../lab-cluster/base/text/file-text.ts';
+import { sourceText } from '../../../lab-cluster/base/text/file-text.ts';
 import { isBinary, maxCheckedCharacters } from '../../../lab-cluster/clients/kubectl/yaml-text.ts';
 import type {
   LeftPlace,
@@ -50,7 +50,7 @@ export async function textsInFolderOf(
     if ((await fs.stat(uri)).size > maxCheckedCharacters) return [];
     const text =
       textDocuments.find((each) => each.uri.toString() === uri.toString())?.getText() ??
-      shownText(await fs.readFile(uri));
+      sourceText(await fs.readFile(uri));
     return isBinary(text) ? [] : [{ file: uri.toString(), text }];
   };
   const entries = await Promise.resolve(fs.readDirectory(folder)).catch(() => []);

@@ -75,7 +75,7 @@ export const realFiles: readonly SuiteTest[] = [
     name: 'the command of the palette undoes rm -rf ~, and the overwriting of unsaved text',
     async run() {
       createFolder('scratch');
-      // In a browser, VS Code saves an edit by itself. So the terminal must be open before there is one.
+      // In a browser, VS Code saves edits automatically, so open the terminal before editing.
       await type('true');
       const document = await vscode.workspace.openTextDocument(file('notes.md'));
       const edit = new vscode.WorkspaceEdit();

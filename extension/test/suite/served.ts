@@ -65,12 +65,12 @@ export function watch(kubeconfig: string, path: string): Watching {
   return { text: () => text, ended };
 }
 
-/** Whether kubectl is installed on this computer. */
 /** Serves the cluster, and returns the path of its kubeconfig. */
 export async function serve(): Promise<string> {
   return (await exported().app.kubectl.start()).kubeconfig;
 }
 
+/** Whether kubectl is installed on this computer. */
 export function hasKubectl(): boolean {
   return spawnSync('kubectl', ['version', '--client'], { stdio: 'ignore' }).status === 0;
 }

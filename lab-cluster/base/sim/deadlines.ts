@@ -15,6 +15,12 @@ export interface NotedDeadline {
   readonly owner: Pick<Sim, 'machine' | 'isAlive'>;
 }
 
+interface Book {
+  readonly notes: Map<string, NotedDeadline>;
+  tidyAt: number;
+  begun: number;
+}
+
 type Place = Pick<Sim, 'surroundings'>;
 
 const FEW = 256;
@@ -22,9 +28,12 @@ const FEW = 256;
 /** It replaces the machine's earlier deadline of the same kind for the same object. */
 export function noteDeadline(sim: Sim, deadline: Deadline): void {
   const book = bookOf(sim);
-  book.notes.set(noteKey(sim, deadline), { deadline, owner: sim });
+  const key = noteKey(sim, deadline);
+  const earlier = book.notes.get(key);
+  if (earlier === undefined || !isOpen(earlier, sim.clock.nowUs)) book.begun++;
+  book.notes.set(key, { deadline, owner: sim });
   if (book.notes.size < book.tidyAt) return;
-  for (const [key, note] of book.notes) if (!isOpen(note, sim.clock.nowUs)) book.notes.delete(key);
+  for (const [each, note] of book.notes) if (!isOpen(note, sim.clock.nowUs)) book.notes.delete(each);
   book.tidyAt = Math.max(FEW, 2 * book.notes.size);
 }
 
@@ -37,9 +46,9 @@ export function openDeadlines(place: Place, nowUs: Micros): readonly NotedDeadli
   return [...bookOf(place).notes.values()].filter((note) => isOpen(note, nowUs));
 }
 
-/** Includes some that have passed. It tells observers cheaply that there is a new one. */
+/** How many deadlines have been set so far. One that is only postponed, as by a heartbeat, doesn't count again. */
 export function countDeadlines(place: Place): number {
-  return bookOf(place).notes.size;
+  return bookOf(place).begun;
 }
 
 function isOpen({ deadline, owner }: NotedDeadline, nowUs: Micros): boolean {
@@ -50,6 +59,6 @@ function noteKey({ machine }: Sim, { kind, object }: Pick<Deadline, 'kind' | 'ob
   return `${machine.name} ${kind} ${object}`;
 }
 
-function bookOf({ surroundings }: Place): { readonly notes: Map<string, NotedDeadline>; tidyAt: number } {
-  return slot(surroundings, 'deadlines', () => ({ notes: new Map(), tidyAt: FEW }));
+function bookOf({ surroundings }: Place): Book {
+  return slot(surroundings, 'deadlines', () => ({ notes: new Map(), tidyAt: FEW, begun: 0 }));
 }

@@ -143,7 +143,7 @@ test('a write that the API server refuses is marked, and an accepted one is not'
   ]);
 });
 
-test('a request that is still on its way is marked as one, so that nobody takes it for a change', () => {
+test('a request in flight is marked as a request, so it doesn’t count as a change', () => {
   shell.run('kubectl run far --image=nginx --port=80; kubectl expose pod far --type=NodePort; sleep 20');
   const before = cluster.newestEpisode;
   cluster.act(requestAction({ service: 'default/far' }));

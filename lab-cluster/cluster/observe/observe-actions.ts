@@ -19,7 +19,7 @@ interface Known extends Partial<ListedEpisode> {
   readonly isMetrics?: boolean;
 }
 
-/** Those of the inputs that send a packet, and that open an application. */
+/** The verbs of the inputs that send a packet or open an application. */
 const REQUEST_VERBS: ReadonlySet<string> = new Set(['send', 'open']);
 
 /** Newest first. `limit` applies to each kind, so that reads do not push out changes. */

@@ -393,7 +393,7 @@ export interface ActionRow {
   readonly isRefused?: true;
   /** kubectl did it for a test pod, whose request is the real action. */
   readonly isIncidental?: true;
-  /** Of a change: it only sends a request to the application. Once that has a record, its kind is `packet`. */
+  /** Marks a change that only sends a request. Once the request is recorded, its kind becomes `packet`. */
   readonly isRequest?: true;
   /** Of a request: the user's verb and its target, such as `curl orders`. */
   readonly label?: string;
