@@ -1,7 +1,7 @@
 // The preview of two files: a wrong selector appears while the user types, and Apply leads to the live picture.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { clusterPage } from '../../drive/cluster-page.ts';
+import { clusterView } from '../../drive/cluster-page.ts';
 import { runSample } from '../../drive/starting-states.ts';
 import { editorTab, openFile, typeOver } from '../../drive/workbench-actions.ts';
 import { deploymentText } from '../../manifests.ts';
@@ -24,7 +24,7 @@ test('the preview shows a wrong selector while it is typed, its note opens the l
   writeFileSync(path.join(folder, 'books', 'server.yaml'), deploymentText('books', 2));
   await openFile(page, 'books/entrance.yaml');
   await page.locator('.editor-actions').getByRole('button', { name: 'Preview Application' }).first().click();
-  const frame = await clusterPage(page, 'Application');
+  const frame = await clusterView(page);
   await frame.getByText('Preview of books/').waitFor();
   await typeOver(page, '"books"', 'app: boks');
   const cross = frame.locator('[aria-roledescription=cross]').first();
