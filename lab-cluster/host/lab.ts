@@ -119,6 +119,10 @@ export class Lab {
     return this.#cluster;
   }
 
+  get clusterIfAny(): Cluster | undefined {
+    return this.#cluster;
+  }
+
   /** The options of the running cluster. A rewind creates a new cluster with them. */
   get options(): ClusterOptions {
     return this.#options;
@@ -141,11 +145,6 @@ export class Lab {
   /** Whether a lesson makes its starting state. It does not count as running yet. */
   get isPreparing(): boolean {
     return this.#isPreparing;
-  }
-
-  /** Whether the learner must find the causes. A drill that is starting has its faults before it can hide them. */
-  get hidesCauses(): boolean {
-    return this.#isPreparing || this.#cluster?.faults.hidesCauses === true;
   }
 
   /** The options of a cluster that starts now. `resume`: the saved state to continue. */

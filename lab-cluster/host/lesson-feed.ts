@@ -61,8 +61,7 @@ export class LessonFeed implements LabFeature {
    */
   expectAfterDrillStart(cluster: Cluster, options: ClusterOptions): void {
     const progress = this.#progress;
-    if (progress?.lesson.kind !== 'drill' || !progress.cluster.faults.hidesCauses || asksForRewind(progress.lesson))
-      return;
+    if (progress?.isOpenDrill !== true || asksForRewind(progress.lesson)) return;
     if (this.#recorder?.undoesStart(cluster, options) === true)
       throw new Error(
         'a drill cannot go back to before its start or into a reload, because that could remove its fault: choose a later point',

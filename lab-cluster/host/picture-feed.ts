@@ -1,6 +1,6 @@
 // Sends the changes of the picture to the cluster view while it is open, at a limited rate.
 import { countDeadlines } from '../base/sim/deadlines.ts';
-import { withoutCauses } from '../explain/symptoms/picture.ts';
+import { pictureDisclosureOf } from '../cluster/observe/secrecy.ts';
 import { withVerdicts } from '../explain/view-model/verdict-rows.ts';
 import { type Cluster, createPictureDiffer, etcdSignature, type Micros, type Verdicts } from '../index.ts';
 import type { Platform } from './pace.ts';
@@ -9,7 +9,6 @@ import { Backlog } from './backlog.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 import { VerdictFeed } from './verdict-feed.ts';
-import { judgedPicture } from '../explain/view-model/judged-picture.ts';
 
 /** The instant of a cursor, at most the present. Undefined means now. */
 export function instantOf(cursor: Cursor, nowUs: Micros): Micros | undefined {
@@ -62,7 +61,8 @@ export class PictureFeed implements LabFeature {
 
   afterChange(cluster: Cluster): void {
     if (!this.#on || this.#cancelLater !== undefined || this.#lab.feature(Backlog).isFull) return;
-    const state = `${this.#signature(cluster)} ${this.#lab.hidesCauses}`;
+    const disclosure = pictureDisclosureOf(cluster, this.#lab);
+    const state = `${this.#signature(cluster)} ${disclosure.name}`;
     const timeUs = instantOf(this.#cursor, cluster.nowUs);
     const verdicts = this.#lab.feature(VerdictFeed).at(cluster, timeUs);
     if (state === this.#sent && verdicts === this.#sentVerdicts) return;
@@ -79,9 +79,7 @@ export class PictureFeed implements LabFeature {
     this.#lastMs = this.#platform.nowMs();
     const whole = withVerdicts(cluster.picture(timeUs), verdicts);
     this.#isLarge = whole.pods.length > MANY_PODS;
-    // A drill has no verdicts, so its rows keep the colours of their statuses.
-    const judged = cluster.faults.hidesCauses ? whole : judgedPicture(whole, verdicts);
-    const picture = this.#lab.hidesCauses ? withoutCauses(judged) : judged;
+    const picture = disclosure.picture(whole, verdicts);
     this.#post({ event: 'picture', delta: this.#differ.next(picture), cursor: this.#cursor });
   }
 

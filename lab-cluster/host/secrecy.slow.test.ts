@@ -27,6 +27,7 @@ const SECRETS = {
   'the fault': /slow-link|slow/i,
   'the wrong port': /listens on/,
   'the missing password': /needs? (?:the variable )?\W*POSTGRES_PASSWORD|"(?:remedy|reading)":/,
+  'the link to a path': /"offer":"showPath"/,
   'a verdict': /"isProblem":true|"problems":\[\{|"headline":|"cause":\{/,
 };
 

@@ -46,13 +46,13 @@ const RULES: { readonly [M in LabMethod]: Rule<LabMethods[M]['result']> } = {
   picture: withheld(withoutCauses),
   explain: withheld(explanationWithoutCauses),
   flow: withheld(flowWithoutCauses),
+  loadPage: withheld<LabMethods['loadPage']['result']>(({ offer: _offer, ...page }) => page),
   why: WITHHELD_BY_CLUSTER,
   problemReport: WITHHELD_BY_CLUSTER,
   verdicts: WITHHELD_BY_CLUSTER,
   application: WITHHELD_BY_CLUSTER,
   packet: WITHHELD_BY_CLUSTER,
   failedRequest: WITHHELD_BY_CLUSTER,
-  loadPage: WITHHELD_BY_CLUSTER,
   tryEntrance: WITHHELD_BY_CLUSTER,
   fault: WITHHELD_BY_CLUSTER,
   setFault: WITHHELD_BY_CLUSTER,
@@ -211,14 +211,18 @@ export function guardedAnswer(lab: Lab, method: LabMethod, run: () => unknown): 
   if (situation !== 'free' && SITUATIONS.indexOf(situation) > SITUATIONS.indexOf(upTo))
     throw new Error(REFUSALS[situation]);
   if (withhold === undefined) return run();
-  return Promise.resolve(run()).then((result) => (lab.hidesCauses ? withhold(result) : result));
+  return Promise.resolve(run()).then((result) => (lab.isPreparing || hidesCauses(lab) ? withhold(result) : result));
+}
+
+function hidesCauses(lab: Lab): boolean {
+  return lab.clusterIfAny?.faults.hidesCauses === true;
 }
 
 /** A lesson that is starting may turn out to be no drill, so nothing is refused yet. */
 function situationOf(lab: Lab): Situation {
   const { sitting } = lab.feature(ExamFeed);
   if (sitting !== undefined) return sitting.exam === undefined ? 'exam task' : 'mock exam';
-  return lab.hidesCauses && !lab.isPreparing ? 'drill' : 'free';
+  return hidesCauses(lab) && !lab.isPreparing ? 'drill' : 'free';
 }
 
 function withheld<Result>(withhold: (result: Result) => Result): Rule<Result> {

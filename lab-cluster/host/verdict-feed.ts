@@ -1,5 +1,6 @@
 // Keeps the problems and assumptions for the screens that show them. They need the model of all objects, so they are
 // computed only while a screen asks, and less often in a large cluster.
+import { disclosureOf } from '../cluster/observe/secrecy.ts';
 import { keepUnchanged, problemKey } from '../explain/view-model/verdict-rows.ts';
 import type { Cluster, Micros, Verdicts } from '../index.ts';
 import type { LabFeature } from './lab-feature.ts';
@@ -80,7 +81,7 @@ export class VerdictFeed implements LabFeature {
   /** There's no pause here, because the last result is of another moment. A drag waits for each picture anyway. */
   #ofPast(cluster: Cluster, timeUs: Micros): Verdicts {
     const kept = this.#past;
-    const signature = `${timeUs} ${cluster.faults.hidesCauses}`;
+    const signature = `${timeUs} ${disclosureOf(cluster).name}`;
     if (signature !== kept.signature) kept.verdicts = keepUnchanged(kept.verdicts, cluster.verdicts(timeUs));
     kept.signature = signature;
     return kept.verdicts;
@@ -92,8 +93,9 @@ export class VerdictFeed implements LabFeature {
     const kept = this.#live;
     const isSettling = (): boolean => kept.verdicts.problems.some(({ isNew }) => isNew);
     const signature = (): string => {
-      const { revision, lifeCount, parts, faults, nowUs } = cluster;
-      return [revision, lifeCount, parts.application.callsVersion, faults.hidesCauses, isSettling() && nowUs].join();
+      const { revision, lifeCount, parts, nowUs } = cluster;
+      const { name } = disclosureOf(cluster);
+      return [revision, lifeCount, parts.application.callsVersion, name, isSettling() && nowUs].join();
     };
     if (signature() === kept.signature) return kept.verdicts;
     const startMs = platform.nowMs();

@@ -7,7 +7,7 @@ import { Visit } from './visit/visit.ts';
 
 const cause = { blames: 'application', sentence: ['<i>web</i> is closed'] };
 const path = { calls: [{ pods: [], answer: { kind: 'refused' } }], failure: { cause } };
-const refused = { url: 'http://shop/', walk: { hops: [], flow: { path } } } as unknown as PageAnswer;
+const refused = { url: 'http://shop/', walk: { hops: [], flow: { path } }, offer: 'showPath' } as unknown as PageAnswer;
 
 beforeEach(() => void openBrowser());
 
@@ -33,8 +33,8 @@ test('the cause is shown as text, with a link to the path', async () => {
 });
 
 test('the answer in a drill has no link to its path', async () => {
-  const walk = { hops: [], flow: { path: { ...path, failure: undefined } }, hidesCauses: true };
-  await show({}, undefined, { ...refused, walk } as unknown as PageAnswer);
+  const walk = { hops: [], flow: { path: { ...path, failure: undefined } } };
+  await show({}, undefined, { url: refused.url, walk } as unknown as PageAnswer);
   expect(texts('.status, .link')).toEqual(['Refused']);
 });
 

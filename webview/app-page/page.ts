@@ -59,7 +59,7 @@ function addressBar({ visit, surroundings, post }: Tab): TemplateResult {
 function answerLine({ visit: { page, loading }, post }: Tab): TemplateResult {
   if (loading !== undefined || page?.arrival === undefined)
     return html`<p class="answer muted">${loading === undefined ? 'No answer' : 'Waiting for the answer…'}</p>`;
-  const { response, walk, redirects } = page.arrival;
+  const { response, walk, offer, redirects } = page.arrival;
   const path = walk?.flow?.path;
   const answerer = response && path && answererOf(path);
   const [tone, shape] = page.isStale === true ? (['', 'clock'] as const) : toneOf(page.arrival);
@@ -74,7 +74,7 @@ function answerLine({ visit: { page, loading }, post }: Tab): TemplateResult {
     </button>`;
   return html`<p class="answer">
     <b class="status ${tone}">${icon(shape, 'size-14')}<span class="ellipsis">${statusOf(page.arrival)}</span></b>
-    ${page.isStale === true || walk?.hidesCauses === true ? nothing : link}
+    ${page.isStale === true || offer !== 'showPath' ? nothing : link}
     <span class="way muted ellipsis" title=${way}>${way}</span>
   </p>`;
 }

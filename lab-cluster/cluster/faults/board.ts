@@ -44,6 +44,7 @@ const MACHINE_FAULTS: Readonly<Partial<Record<MachineChange, string>>> = {
 const MACHINE_REPAIRS: typeof MACHINE_FAULTS = { switchOn: 'switch-off', plugIn: 'unplug', freeDisk: 'fill-disk' };
 /** Older faults that are over lose their report. */
 const MAX_RECORDS = 200;
+const DRILL_NOTE = 'A drill hides its faults. Name the one that you have found: kubelab fault repair FAULT TARGET';
 
 export class FaultBoard {
   readonly world: World;
@@ -78,6 +79,28 @@ export class FaultBoard {
   /** The records that answers may name. */
   get known(): readonly FaultRecord[] {
     return this.records.filter(({ id }) => id > this.hiddenUpTo);
+  }
+
+  /** Warns that `known` is not the whole list. Undefined if it is. */
+  get caveat(): string | undefined {
+    return this.hiddenUpTo === 0 ? undefined : DRILL_NOTE;
+  }
+
+  /** Begins a drill or an exam task. The faults up to this number are part of its problem. */
+  hide(lastGiven = Number.POSITIVE_INFINITY): void {
+    this.hidesCauses = true;
+    // A restored cluster numbers its faults anew.
+    this.hiddenUpTo = Math.min(lastGiven, this.records.at(-1)?.id ?? 0);
+  }
+
+  reveal(): void {
+    this.hidesCauses = false;
+    this.hiddenUpTo = 0;
+  }
+
+  /** Whether a repair with this id would remove a fault that the learner must find. */
+  includesHidden(id: number | 'all'): boolean {
+    return this.hiddenUpTo > 0 && !(Number(id) > this.hiddenUpTo);
   }
 
   activeAt(timeUs: Micros | undefined): readonly FaultRecord[] {

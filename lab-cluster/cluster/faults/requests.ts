@@ -9,8 +9,6 @@ import { reportLines } from './report/report.ts';
 
 export const FAULT_ACTIONS = ['list', 'forecast', 'apply', 'repair', 'report', 'backup'] as const;
 
-const DRILL_NOTE = 'A drill hides its faults. Name the one that you have found: kubelab fault repair FAULT TARGET';
-
 export interface FaultRequest extends Partial<FaultOrder> {
   readonly action: (typeof FAULT_ACTIONS)[number];
   /**
@@ -66,7 +64,7 @@ export function answerFaults(
       return {
         kinds: kindRows(board, request),
         faults: board.known.map((record) => rowOf(board, record)),
-        ...drillNote(board),
+        ...noteOf(board),
       };
     case 'forecast':
     case 'apply': {
@@ -82,13 +80,13 @@ export function answerFaults(
       // The reverse of a restore drops every write since then, so the user must ask for it by name.
       const staying = all.filter(({ kind }) => request.fault === 'all' && kind.target === 'backup');
       const active = all.filter((record) => !staying.includes(record));
-      if (request.fault === 'all' && active.length > 0 && board.hiddenUpTo === 0 && staying.length === 0)
+      if (request.fault === 'all' && active.length > 0 && !board.includesHidden('all') && staying.length === 0)
         apply({ type: 'repair', id: 'all' });
       else for (const { id } of active.toReversed()) apply({ type: 'repair', id });
       return {
         kinds: [],
         faults: active.map((record) => reported(board, record)),
-        ...drillNote(board),
+        ...noteOf(board),
         ...restoreNote(staying),
       };
     }
@@ -105,14 +103,14 @@ export function answerFaults(
       return {
         kinds: [],
         faults: records.slice(request.fault === 'all' ? 0 : -1).map((record) => reported(board, record)),
-        ...drillNote(board),
+        ...noteOf(board),
       };
     }
   }
 }
 
-function drillNote({ hiddenUpTo }: FaultBoard): Pick<FaultAnswer, 'note'> {
-  return hiddenUpTo === 0 ? {} : { note: DRILL_NOTE };
+function noteOf({ caveat }: FaultBoard): Pick<FaultAnswer, 'note'> {
+  return caveat === undefined ? {} : { note: caveat };
 }
 
 function restoreNote(staying: readonly FaultRecord[]): Pick<FaultAnswer, 'staying'> {
@@ -136,8 +134,8 @@ function named(board: FaultBoard, { fault = '', target }: FaultRequest): readonl
       hasTarget(record, target),
   );
   if (found.length > 0) return found;
-  if (board.hiddenUpTo > 0)
-    throw new Error(`found no fault ${fault}${target === undefined ? '' : ` ${target}`}. ${DRILL_NOTE}`);
+  if (board.caveat !== undefined)
+    throw new Error(`found no fault ${fault}${target === undefined ? '' : ` ${target}`}. ${board.caveat}`);
   const active = records
     .filter(({ endedUs }) => endedUs === undefined)
     .map(({ id, kind, target: its }) => `${id} (${kind.name} ${its})`);

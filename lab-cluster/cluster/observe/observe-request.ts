@@ -11,25 +11,19 @@ import { type CallFacts, callFacts } from '../../explain/request-flow/path/call-
 import type { RequestFacts } from '../../explain/request-flow/path/request-path.ts';
 import { repeatsOf } from '../../explain/request-flow/path/tallies.ts';
 import { assumedTexts } from '../../explain/view-model/verdict-rows.ts';
-import type { Flow } from '../../pictures/flow-types.ts';
 import type { Cluster } from '../cluster-types.ts';
 import { flowSource } from './flow-source.ts';
 import { shownTitle, withHiddenNames } from './requests/hidden-names.ts';
 import { pathSource } from './requests/path-source.ts';
 import { inputOfRecord, rootOfRecord } from './requests/record-root.ts';
 import { RequestEnds, ROUTE_PLURALS } from './requests/request-ends.ts';
-import { disclosureOf } from './secrecy.ts';
+import { disclosureOf, type ToldWalk } from './secrecy.ts';
 
 const MAX_PODS = 10;
 const MAX_ACTIONS = 400;
 
 /** A packet walk as the cluster view gets it. */
-export interface CompleteWalk extends PacketWalk {
-  /** Its steps and its path. Absent if its record is no longer kept. */
-  readonly flow?: Flow;
-  /** In a drill or exam, only the first packet may be told. */
-  readonly hidesCauses?: boolean;
-}
+export interface CompleteWalk extends PacketWalk, ToldWalk {}
 
 /** Of several requests on the walk's connection, it shows the newest. */
 export function completeWalk(cluster: Cluster, walk: PacketWalk): CompleteWalk {
@@ -78,7 +72,7 @@ export function failedWalk(cluster: Cluster, object: string | undefined): Comple
 }
 
 export function shownRecord(cluster: Cluster, record: RequestRecord): CompleteWalk {
-  const { parts, faults } = cluster;
+  const { parts } = cluster;
   const { request, walk } = record.first;
   const isUnchanged = parts.store.revisionAt(request.startUs) === parts.store.revision;
   const source = cluster.whySource(isUnchanged ? undefined : request.startUs);
@@ -98,8 +92,7 @@ export function shownRecord(cluster: Cluster, record: RequestRecord): CompleteWa
     title: shownTitle(parts.store, record.first) || (flow.path?.title ?? ''),
     ...(sent && { sent }),
     ...(assumed && { assumed }),
-    flow: disclosure.requestFlow(flow),
-    hidesCauses: faults.hidesCauses,
+    ...disclosure.walk(flow),
   };
 }
 

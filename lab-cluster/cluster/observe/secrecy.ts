@@ -4,9 +4,9 @@ import type { ComponentTrouble } from '../../explain/judge/question.ts';
 import type { Why } from '../../explain/judge/why.ts';
 import type { FlowSource } from '../../explain/request-flow/flow-source.ts';
 import { diagramWithoutCauses } from '../../explain/symptoms/diagram.ts';
-import { loopSymptoms } from '../../explain/symptoms/picture.ts';
+import { loopSymptoms, withoutCauses } from '../../explain/symptoms/picture.ts';
 import { callWithoutCauses } from '../../explain/symptoms/request.ts';
-import { judgedWorkloads } from '../../explain/view-model/judged-picture.ts';
+import { judgedPicture, judgedWorkloads } from '../../explain/view-model/judged-picture.ts';
 import { verdictRows } from '../../explain/view-model/verdict-rows.ts';
 import type { Diagram } from '../../pictures/diagram-types.ts';
 import type { Flow } from '../../pictures/flow-types.ts';
@@ -22,25 +22,47 @@ import type { WhyParts } from './why-source.ts';
 
 export type Disclosure = typeof EVERYTHING;
 
+/** What a packet walk tells besides its hops. */
+export interface ToldWalk {
+  /** Its steps and its path. Absent if its record is no longer kept. */
+  readonly flow?: Flow;
+  /** Tells `kubelab packet`, which may run in another process, to print only the first packet. */
+  readonly hidesCauses?: true;
+}
+
 export function disclosureOf({ faults }: Pick<WhyParts, 'faults'>): Disclosure {
   return faults.hidesCauses ? SYMPTOMS : EVERYTHING;
 }
 
+/** A drill has its faults before it can hide them, so no picture has causes while a lesson prepares its cluster. */
+export function pictureDisclosureOf(
+  cluster: Cluster,
+  { isPreparing }: { readonly isPreparing: boolean },
+): Pick<Disclosure, 'name' | 'picture'> {
+  const { name, picture } = disclosureOf(cluster);
+  if (!isPreparing) return { name, picture };
+  return { name: 'preparing', picture: (whole, verdicts) => withoutCauses(picture(whole, verdicts)) };
+}
+
 const EVERYTHING = {
+  /** What was computed under one name must not be reused under another. */
+  name: 'everything',
   why: whyAnything,
   verdicts: verdictsAt,
   problemReport: (parts: WhyParts, namespace?: string): ProblemReport | undefined => problemReport(parts, namespace),
   construction: constructionOf,
+  picture: judgedPicture,
   workloads: judgedWorkloads,
   requestFailure: failureWithEdit,
   trouble: ({ state, problem }: ComponentTrouble): string | undefined => `${state}: ${problem}`,
   flowSource: (source: FlowSource) => source,
   diagram: (diagram: Diagram) => diagram,
   call: (call: Call) => call,
-  requestFlow: (flow: Flow) => flow,
+  walk: (flow: Flow): ToldWalk => ({ flow }),
 };
 
 const SYMPTOMS: Disclosure = {
+  name: 'symptoms',
   why: hiddenWhy,
   // The rows get no judge, because an assumption of "why?" may name a mistake too.
   verdicts: ({ application, store }, timeUs) => ({
@@ -49,13 +71,15 @@ const SYMPTOMS: Disclosure = {
   }),
   problemReport: () => undefined,
   construction: () => undefined,
+  // Without verdicts, the rows keep the colours of their statuses.
+  picture: withoutCauses,
   workloads: ({ pods, loops }) => ({ pods, loops: loops.map(loopSymptoms) }),
   requestFailure: () => undefined,
   trouble: ({ state }) => (state === 'does not start' || state === 'has no container' ? 'is down' : undefined),
   flowSource: (source) => ({ ...source, why: () => undefined, deniedAccess: () => undefined }),
   diagram: diagramWithoutCauses,
   call: callWithoutCauses,
-  requestFlow: ({ headline: _headline, ...flow }) => flow,
+  walk: ({ headline: _headline, ...flow }) => ({ flow, hidesCauses: true }),
 };
 
 const HIDDEN: Why = {

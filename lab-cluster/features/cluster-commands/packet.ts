@@ -6,6 +6,7 @@ import type { Flow } from '../../pictures/flow-types.ts';
 import type { PacketArguments } from './arguments.ts';
 import { withPathPicture } from './flow-picture.ts';
 import { type Asking, call, type Printed } from './questions.ts';
+import { printedFlow } from './secrecy.ts';
 import { customResourceOf, keyOf, mustExist, type Target, targetOf } from './targets.ts';
 
 export function* packet(args: PacketArguments, namespace: string, columns: number | undefined): Asking<Printed> {
@@ -16,12 +17,10 @@ export function* packet(args: PacketArguments, namespace: string, columns: numbe
   const order: PacketOrder = { ...(to ? receiver(to) : { url: object }), ...(from && sender(from)), ...asked };
   for (const target of [to, from]) if (target !== undefined) yield* mustExist(target);
   const walk = yield* call('packet', order);
-  // The installed command gets here without passing the terminal's table.
-  if (walk.hidesCauses && picture !== undefined)
-    throw new Error('drills and mock exams have no --picture, because it would show the causes');
-  const steps = walk.flow === undefined || walk.hidesCauses ? [] : ['', ...stepLines(walk.flow, columns)];
+  const flow = printedFlow(walk, args);
+  const steps = flow === undefined ? [] : ['', ...stepLines(flow, columns)];
   const lines = [headline(walk, order), ...steps, ...walkLines(walk)];
-  return withPathPicture({ lines, exitCode: isGood(walk, order) ? 0 : 1 }, walk.flow, picture);
+  return withPathPicture({ lines, exitCode: isGood(walk, order) ? 0 : 1 }, flow, picture);
 }
 
 function headline({ title, verdict, flow }: CompleteWalk, { count }: PacketOrder): string {

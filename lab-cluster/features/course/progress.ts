@@ -279,11 +279,14 @@ export class Progress {
     this.reveal();
   }
 
+  /** Whether this is a drill that the learner has neither solved nor given up. */
+  get isOpenDrill(): boolean {
+    return this.lesson.kind === 'drill' && this.current === 0 && !this.#isRevealed;
+  }
+
   #hideCauses(): void {
-    const { faults } = this.#cluster;
-    faults.hidesCauses = this.lesson.kind === 'drill' && this.current === 0 && !this.#isRevealed;
-    // A restored cluster numbers its faults anew.
-    faults.hiddenUpTo = faults.hidesCauses ? Math.min(this.#lastGivenFault, faults.records.at(-1)?.id ?? 0) : 0;
+    if (this.isOpenDrill) this.#cluster.faults.hide(this.#lastGivenFault);
+    else this.#cluster.faults.reveal();
   }
 
   /** The cluster may be in the middle of an event, so the test comes later. */

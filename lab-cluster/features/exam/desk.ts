@@ -159,8 +159,7 @@ function deskOf(
   { files, history, writtenFields, work }: Pick<SavedDesk, 'files' | 'history' | 'writtenFields' | 'work'>,
   recorder = recorderOf(cluster, options, work),
 ): Desk {
-  cluster.faults.hidesCauses = true;
-  cluster.faults.hiddenUpTo = cluster.faults.records.at(-1)?.id ?? 0;
+  cluster.faults.hide();
   return {
     cluster,
     options,

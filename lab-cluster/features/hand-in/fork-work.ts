@@ -38,7 +38,6 @@ export function forkWork(text: string, source: WorkSource, until: ReplayOptions)
     until,
   );
   const { cluster, options } = desk;
-  cluster.faults.hidesCauses = false;
-  cluster.faults.hiddenUpTo = 0;
+  cluster.faults.reveal();
   return { cluster, options, desk, isExact, commands };
 }

@@ -187,8 +187,7 @@ export class Player {
     // A lesson calls no server of the computer, so the cluster gives itself the same refusal.
     if (input.type === 'reply') return;
     // No command repairs the hidden faults of a drill or an exam task by their numbers.
-    if (input.type === 'repair' && cluster.faults.hiddenUpTo > 0 && !(Number(input.id) > cluster.faults.hiddenUpTo))
-      return;
+    if (input.type === 'repair' && cluster.faults.includesHidden(input.id)) return;
     if (!this.isExact && input.type === 'disconnect')
       this.waitFor(stage, () => this.#endedSessions.has(input.session), ANSWER_US);
     let isAnswered = this.isExact || !awaitsAnswer(input);

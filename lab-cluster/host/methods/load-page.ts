@@ -12,6 +12,8 @@ export interface LoadedPage extends Pick<RecordedClient, 'detour'> {
   /** The cluster's date, by which cookies expire. */
   readonly dateMs: number;
   readonly walk: CompleteWalk | undefined;
+  /** The link that the browser's status line has for this answer. */
+  readonly offer?: 'showPath';
   /** Undefined if no server answered with HTTP. */
   readonly response: (Omit<ClientResponse, 'head' | 'version'> & { readonly isTooLarge: boolean }) | undefined;
 }
@@ -25,11 +27,13 @@ export const loadPage = defineMethod({
     const admitted = order.headers && { headers: credentials.admitted(site, order.headers) };
     const { walk, url, record, response } = await lab.act(requestAction({ ...order, ...admitted }));
     if (response !== undefined) credentials.noteAnswer(site, response.headers, response.body);
+    const isPage = order.browser !== 'resource';
     return {
       url,
       detour: record.client.detour,
       dateMs: lab.cluster.dateMs,
-      walk: order.browser === 'resource' ? undefined : completeWalk(lab.cluster, walk),
+      walk: isPage ? completeWalk(lab.cluster, walk) : undefined,
+      ...(isPage && { offer: 'showPath' }),
       response: response && limited(response, order.maxBytes),
     };
   },

@@ -10,6 +10,7 @@ import {
 import { beginCommand } from '../../cluster-commands/commands.ts';
 import { printable } from '../../../base/text/printable.ts';
 import type { Page, Printed, Question } from '../../cluster-commands/questions.ts';
+import { type FileCommand, whyRefused } from '../../cluster-commands/secrecy.ts';
 import { TEST_USAGE } from '../../cluster-commands/rehearsal-arguments.ts';
 import { CLUSTER_USAGE } from '../../cluster-commands/usage.ts';
 import { withFault } from '../../../cluster/faults/short-form.ts';
@@ -72,27 +73,13 @@ const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the sim
 
 "kubelab COMMAND --help" has the details.`;
 
-const FILE_COMMANDS = { confirm: CONFIRM_USAGE, test: TEST_USAGE, try: TRY_USAGE, 'what-if': WHAT_IF_USAGE };
-const USAGE_FOR_FILES = new Map(Object.entries(FILE_COMMANDS));
-
-type CommandName = ClusterCommand['command'] | keyof typeof FILE_COMMANDS;
-
-/** A drill or an exam refuses what exists to show causes. The other commands get their answers without them. */
-const REVEALS_CAUSES: Readonly<Record<CommandName, 'always' | 'in its picture' | 'never'>> = {
-  flow: 'always',
-  test: 'always',
-  try: 'always',
-  'what-if': 'always',
-  why: 'in its picture',
-  packet: 'in its picture',
-  component: 'never',
-  confirm: 'never',
-  'control-plane': 'never',
-  fault: 'never',
-  machine: 'never',
-  traffic: 'never',
-  worker: 'never',
+const FILE_COMMANDS: Readonly<Record<FileCommand, string>> = {
+  confirm: CONFIRM_USAGE,
+  test: TEST_USAGE,
+  try: TRY_USAGE,
+  'what-if': WHAT_IF_USAGE,
 };
+const USAGE_FOR_FILES = new Map(Object.entries(FILE_COMMANDS));
 
 export function createKubelab(link: ComputerLink): Tool {
   return defineTool({
@@ -115,9 +102,8 @@ export function createKubelab(link: ComputerLink): Tool {
         yield* process.print(toBytes(`${usage ?? OVERVIEW}\n`));
         return 0;
       }
-      const refused = refusedPart(link, args);
-      if (refused !== undefined)
-        return yield* fail(process, `drills and mock exams have no ${refused}, because it would show the causes`);
+      const refusal = whyRefused(link.cluster, args);
+      if (refusal !== undefined) return yield* fail(process, refusal);
       try {
         if (name === 'try') return yield* tryInShell(process, link, rest);
         if (name === 'confirm') return yield* confirmInShell(process, rest);
@@ -144,12 +130,6 @@ export function createKubelab(link: ComputerLink): Tool {
       }
     },
   });
-}
-
-function refusedPart({ cluster }: ComputerLink, [name = '', ...words]: readonly string[]): string | undefined {
-  const reveals = cluster.faults.hidesCauses ? REVEALS_CAUSES[name as CommandName] : 'never';
-  if (reveals === 'always') return `"kubelab ${name}"`;
-  return reveals === 'in its picture' && words.some((word) => word.startsWith('--picture')) ? '--picture' : undefined;
 }
 
 function* printHelp(process: Process, query: string): Task<number> {
@@ -196,7 +176,7 @@ function choicesFor(link: ComputerLink, [command, first, ...more]: readonly stri
   const { cluster } = link;
   const { kernel, machines, store } = cluster.parts;
   if (command === undefined) return [...Object.keys(CLUSTER_USAGE), ...USAGE_FOR_FILES.keys(), UNDO_FILES];
-  if (command === UNDO_FILES || refusedPart(link, [command]) !== undefined) return [];
+  if (command === UNDO_FILES || whyRefused(cluster, [command]) !== undefined) return [];
   if (command === 'fault') return first === undefined ? FAULT_WORDS : faultChoices(cluster, first, more);
   if (command === 'flow') return flowChoices(cluster, more.at(-1) ?? first);
   if (more.length > 0) return [];
