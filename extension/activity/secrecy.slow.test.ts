@@ -1,6 +1,9 @@
-// Goes through every command, to see which of them a drill, an open question and a mock exam refuse.
+// Goes through every command, to see which of them a drill, an open question and a mock exam refuse. Also tests the
+// parts of the window that they hide.
 import { expect, test, vi } from 'vitest';
 import type { RegisteredCommand } from '../commands/command.ts';
+import { configMapText } from '../test/manifests.ts';
+import { messagesToPage, stateInPage } from '../test/stand-in/cluster-page.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import { hides } from '../test/stand-in/secrets.ts';
 import type { User } from '../test/stand-in/user.ts';
@@ -49,5 +52,49 @@ test('a mock exam allows only its own commands and the manual', () =>
       prepare: () => ({ start: () => Promise.resolve(true) }),
     }));
     expect(await commandsThat('run', user)).toEqual(['endExam', 'openManual', 'startExam']);
-    expect(user.app.secrecy.hidesCauses).toBe(true);
+    expect(user.app.secrecy.shown('remedy', 'a remedy')).toBeUndefined();
+  }));
+
+test.each([
+  ['nothing', 'kubelab.explain'],
+  ['answer', 'kubelab.explain'],
+  ['causes', 'kubelab.describe'],
+] as const)('while the window hides %s, a click on the object of an event runs %s', (hidden, id) =>
+  withUser({}, async (user) => {
+    await user.runs('showEvents');
+    hides(user, hidden);
+    const command = user.app.commands.find((each) => each.id === id) as RegisteredCommand;
+    const run = vi.spyOn(command, 'run').mockImplementationOnce(() => undefined);
+    const { fromPage } = user.window.panels.find('kubelab.events') ?? {};
+    await user.does('clicks a node', () => fromPage?.fire({ type: 'showObject', object: 'nodes/node-1' }));
+    expect(run).toHaveBeenCalledOnce();
+    run.mockRestore();
+  }),
+);
+
+test('a rejected Apply keeps its repair during a question, and loses it in a drill', () =>
+  withUser({ files: { 'paint.yaml': configMapText('paint') } }, async (user) => {
+    await user.runs('openClusterView');
+    await user.opens('paint.yaml');
+    await user.replaces('name: paint', 'name: paint\n  namespace: missing');
+    const repairs = [];
+    for (const hidden of ['nothing', 'answer', 'causes'] as const) {
+      hides(user, hidden);
+      await user.runs('applyFile');
+      const { sentence, remedy } = stateInPage(user).rejection ?? {};
+      expect(sentence, user.transcript).toContain('missing');
+      repairs.push(remedy !== undefined);
+    }
+    expect(repairs).toEqual([true, true, false]);
+  }));
+
+test('neither a question nor a drill opens the view for a box', () =>
+  withUser({}, async (user) => {
+    const opened = [];
+    for (const hidden of ['answer', 'causes', 'nothing'] as const) {
+      hides(user, hidden);
+      await user.does('shows a box', () => user.app.clusterView.showBox('nodes/node-1'));
+      opened.push(messagesToPage(user).some(({ type }) => type === 'showBox'));
+    }
+    expect(opened).toEqual([false, false, true]);
   }));

@@ -1,12 +1,8 @@
 // Says what the window may reveal of what it finds out itself, such as the warnings in a file, and which commands it
 // refuses. The answers of the lab arrive without the causes already.
-import { Emitter } from '../lab/emitter.ts';
+import { type Hidden, isShown, type SecretPart } from '../../webview/secrecy-table.ts';
+import { Emitter, type Subscription } from '../lab/emitter.ts';
 import { type Activity, hasLesson } from './activity.ts';
-
-/**
- * `causes`: the learner must find the problems of a drill or an exam. `answer`: a lesson's question is still open.
- */
-export type Hidden = 'nothing' | 'answer' | 'causes';
 
 /**
  * What a command can give away. `causes` are hidden in a drill or an exam, and `explanations` also while a question is
@@ -26,23 +22,22 @@ export class Secrecy {
 
   readonly onChange = this.#changes.event;
 
-  get hidesCauses(): boolean {
-    return this.#hidden === 'causes';
+  /** Returns the value, or undefined while that part of the window is hidden. */
+  shown<Value>(part: SecretPart, value: Value): Value | undefined {
+    return isShown(part, this.#hidden) ? value : undefined;
   }
 
-  get hidesAnswer(): boolean {
-    return this.#hidden === 'answer';
-  }
-
-  get hidesExplanations(): boolean {
-    return this.#hidden !== 'nothing';
+  /** Calls `close` when a drill, an exam or a question begins that hides this part. */
+  onHide(part: SecretPart, close: () => void): Subscription {
+    return this.onChange(() => isShown(part, this.#hidden) || close());
   }
 
   /** Undefined if the command may run. */
   whyRefused({ title, reveals }: { readonly title: string; readonly reveals: Reveals }): string | undefined {
-    if (this.hidesCauses && reveals !== 'nothing')
-      return `“${title}” would give away the cause. You can use it when the drill or exam task has ended.`;
-    return this.hidesAnswer && reveals === 'explanations' ? 'Answer the lesson’s question first.' : undefined;
+    if (isShown(reveals, this.#hidden)) return undefined;
+    return this.#hidden === 'answer'
+      ? 'Answer the lesson’s question first.'
+      : `“${title}” would give away the cause. You can use it when the drill or exam task has ended.`;
   }
 
   /** Only `Activities` calls this. */

@@ -82,7 +82,7 @@ export class ClusterView implements vscode.Disposable {
       shareSurroundings(state, services),
       panel.onLoad(() => this.#greetPage()),
       panel.onLeave(() => this.#dropPage()),
-      secrecy.onChange(() => secrecy.hidesExplanations && this.previews.end()),
+      secrecy.onHide('preview', () => this.previews.end()),
     );
     this.previews = new PreviewSlot(panel, state);
   }
@@ -102,7 +102,7 @@ export class ClusterView implements vscode.Disposable {
    */
   get showsLiveCard(): boolean {
     const isCovered = this.shown.isPast || this.shown.box !== undefined || this.previews.isOpen;
-    return this.isVisible && this.#lab.isRunning && !isCovered && !this.#secrecy.hidesCauses;
+    return this.#secrecy.shown('liveCard', this.isVisible && this.#lab.isRunning && !isCovered) ?? false;
   }
 
   /** Opens the view in a separate column, or brings it to the front. With `column`, it opens there or moves there. */
@@ -168,7 +168,8 @@ export class ClusterView implements vscode.Disposable {
 
   /** A text names an object or a component. */
   showBox(box: BoxAddress | string): void {
-    if (!this.#secrecy.hidesExplanations) this.#go({ type: 'showBox', box });
+    const shown = this.#secrecy.shown('box', box);
+    if (shown !== undefined) this.#go({ type: 'showBox', box: shown });
   }
 
   tryEdit(question: TrialQuestion): void {

@@ -5,11 +5,8 @@ import { hasPath } from '../host/places.ts';
 import { isOfCourse } from '../lessons/folder-paths.ts';
 import type { vscode } from '../vscode.ts';
 
-/**
- * A warning about the application names the cause of a drill, but an error in the text doesn't. Any underline in a
- * lesson's file would answer its open question.
- */
 export function mayMark({ secrecy, extension }: App, uri: vscode.Uri, finding: 'error' | 'warning'): boolean {
-  if (secrecy.hidesCauses) return finding === 'error';
-  return !secrecy.hidesAnswer || !hasPath(uri) || !isOfCourse(extension, host.pathOf(uri));
+  const isInLesson = hasPath(uri) && isOfCourse(extension, host.pathOf(uri));
+  const ofFile = isInLesson ? secrecy.shown('marksInLessonFiles', finding) : finding;
+  return (ofFile === 'warning' ? secrecy.shown('warnings', ofFile) : ofFile) !== undefined;
 }

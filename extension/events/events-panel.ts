@@ -63,7 +63,7 @@ class EventsPanel {
 
   #receive(message: FromEventsPage): void {
     if (message.type !== 'showObject') return this.#setScope(message.type === 'scope' ? message.scope : this.#scope);
-    const command = this.#app.secrecy.hidesCauses ? 'kubelab.describe' : 'kubelab.explain';
+    const command = this.#app.secrecy.shown('explainedObject', 'kubelab.explain') ?? 'kubelab.describe';
     void vscode.commands.executeCommand(command, parseRef(message.object));
   }
 

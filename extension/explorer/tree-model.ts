@@ -107,7 +107,7 @@ export function treeSource(
 }
 
 const noVerdicts: VerdictSource = {
-  hidesCauses: true,
+  hasVerdicts: false,
   problems: [],
   problemsOf: () => [],
   brokenState: () => undefined,

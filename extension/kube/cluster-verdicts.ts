@@ -1,22 +1,16 @@
 // Keeps the problems and assumptions of the running cluster for the tree, the CodeLenses and the list of problems.
 import { type AssumptionRow, type ProblemRow, type Verdicts, type Why, brokenStates } from '../../lab-cluster/index.ts';
 import { countedProblems } from '../../lab-cluster/pictures/counted-problems.ts';
+import type { Secrecy } from '../activity/secrecy.ts';
 import { Emitter, type Subscription } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import type { Health } from './summary.ts';
 
-/** During a drill the learner must find the problems. */
-export interface Drill {
-  readonly hidesCauses: boolean;
-  /** A lesson's question hides them, too. */
-  readonly hidesAnswer?: boolean;
-  onChange(listener: () => void): Subscription;
-}
-
 /** Objects are written `plural/namespace/name` or `plural/name`. */
 export interface VerdictSource {
-  readonly hidesCauses: boolean;
-  /** Those that have lasted, one for each cause. Empty during a drill. */
+  /** Without verdicts, the lack of a problem doesn't prove that an object works. */
+  readonly hasVerdicts: boolean;
+  /** Those that have lasted, one for each cause. */
   readonly problems: readonly ProblemRow[];
   /** Also those that follow from the problem of another object. */
   problemsOf(object: string): readonly ProblemRow[];
@@ -25,17 +19,21 @@ export interface VerdictSource {
   assumptionOf(object: string): AssumptionRow | undefined;
 }
 
-/** Only a verdict makes an object red. A drill has no verdicts, so there the status decides. */
-export function shownHealth(status: Health, isBroken: boolean, { hidesCauses }: Pick<Drill, 'hidesCauses'>): Health {
+/** Only a verdict makes an object red. If there are no verdicts, the status decides. */
+export function shownHealth(
+  status: Health,
+  isBroken: boolean,
+  { hasVerdicts }: Pick<VerdictSource, 'hasVerdicts'>,
+): Health {
   if (isBroken) return 'bad';
-  return status === 'bad' && !hidesCauses ? 'busy' : status;
+  return status === 'bad' && hasVerdicts ? 'busy' : status;
 }
 
 const none: Verdicts = { problems: [], assumptions: [] };
 
 export class ClusterVerdicts implements VerdictSource {
   readonly #lab: LabClient;
-  readonly #drill: Drill;
+  readonly #secrecy: Secrecy;
   readonly #changes = new Emitter<ReadonlySet<string>>();
   readonly #subscriptions: readonly Subscription[];
   #received = none;
@@ -46,9 +44,9 @@ export class ClusterVerdicts implements VerdictSource {
   /** The rows of each object as text, to find the objects that changed. */
   #texts: ReadonlyMap<string, string> = new Map();
 
-  constructor(lab: LabClient, drill: Drill) {
+  constructor(lab: LabClient, secrecy: Secrecy) {
     this.#lab = lab;
-    this.#drill = drill;
+    this.#secrecy = secrecy;
     this.#subscriptions = [
       // The cluster may end meanwhile.
       lab.onNewCluster(() => void lab.call('followVerdicts', { on: true }).catch(() => undefined)),
@@ -56,7 +54,7 @@ export class ClusterVerdicts implements VerdictSource {
       lab.onState((state) => {
         if (state === null) this.#take(none);
       }),
-      drill.onChange(() => this.#take(this.#received)),
+      secrecy.onChange(() => this.#take(this.#received)),
     ];
   }
 
@@ -68,7 +66,7 @@ export class ClusterVerdicts implements VerdictSource {
   }
 
   get reminders(): readonly ProblemRow[] {
-    return this.hidesCauses ? [] : (this.#received.reminders ?? []);
+    return this.#shown?.reminders ?? [];
   }
 
   problemsOf(object: string): readonly ProblemRow[] {
@@ -83,27 +81,32 @@ export class ClusterVerdicts implements VerdictSource {
     return this.#broken.get(object);
   }
 
-  /** Undefined while the learner must find the answer, and for an object that doesn't exist. */
+  /** Undefined while there are no verdicts, and for an object that doesn't exist. */
   async why(object: string): Promise<Why | undefined> {
-    return this.hidesCauses ? undefined : this.#lab.call('why', { object });
+    return this.hasVerdicts ? this.#lab.call('why', { object }) : undefined;
   }
 
-  get hidesCauses(): boolean {
-    return this.#drill.hidesCauses || this.#drill.hidesAnswer === true;
+  get hasVerdicts(): boolean {
+    return this.#shown !== undefined;
   }
 
   dispose(): void {
     for (const subscription of this.#subscriptions) subscription.dispose();
   }
 
+  get #shown(): Verdicts | undefined {
+    return this.#secrecy.shown('verdicts', this.#received);
+  }
+
   #take(verdicts: Verdicts): void {
     this.#received = verdicts;
-    const lasting = this.hidesCauses ? [] : verdicts.problems.filter(({ isNew }) => !isNew);
+    const shown = this.#shown ?? none;
+    const lasting = shown.problems.filter(({ isNew }) => !isNew);
     this.#problems = countedProblems(lasting);
     this.#assumptions = new Map(verdicts.assumptions.map((row) => [row.object, row]));
     this.#byObject = new Map();
     for (const row of lasting) this.#byObject.set(row.object, [...this.problemsOf(row.object), row]);
-    this.#broken = brokenStates(this.hidesCauses ? none : verdicts);
+    this.#broken = brokenStates(shown);
     const texts = new Map(this.#broken);
     for (const row of [...lasting, ...this.reminders, ...verdicts.assumptions])
       texts.set(row.object, `${texts.get(row.object) ?? ''}${JSON.stringify(row)}`);

@@ -27,7 +27,7 @@ import type { BegunLesson } from './begin-lesson.ts';
 import { type Catalog, typedText } from './catalog.ts';
 import type { CurrentLesson } from './current-lesson.ts';
 import type { LessonRoutes } from './lesson-routes.ts';
-import { puzzleOf, stripOf } from './lesson-strip.ts';
+import { EXAM_STRIP, puzzleOf, startingStrip, stripOf } from './lesson-strip.ts';
 import type { Detours } from './milestones/detours.ts';
 import { saveCourseFiles } from './open-files.ts';
 import { openReport } from './open-report.ts';
@@ -349,10 +349,8 @@ export class LessonPage implements vscode.Disposable {
 
   #stripWithoutLesson(): LessonStrip | undefined {
     const place = this.#place;
-    // The cluster of a drill has its problems before the drill runs.
-    if (place.at === 'starting' && place.entry.kind === 'drill')
-      return { place: 'Starting', title: place.entry.title, hidesCauses: true };
-    return this.#parts.exams.running && { place: 'Exam', title: 'Exam task', hidesCauses: true };
+    const starting = place.at === 'starting' ? startingStrip(place.entry) : undefined;
+    return starting ?? (this.#parts.exams.running && EXAM_STRIP);
   }
 
   /** Each new task of a milestone opens the terminal if it has a command to run, and folds it otherwise. */

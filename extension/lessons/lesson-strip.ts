@@ -52,6 +52,13 @@ export function stripOf(page: RunningPage, { isPageVisible, typedText }: WindowF
   };
 }
 
+export const EXAM_STRIP: LessonStrip = { place: 'Exam', title: 'Exam task', hidesCauses: true };
+
+/** Only a drill needs a strip while it starts, because its cluster has the problems before the drill runs. */
+export function startingStrip({ kind, title }: RunningPage['entry']): LessonStrip | undefined {
+  return kind === 'drill' ? { place: 'Starting', title, hidesCauses: true } : undefined;
+}
+
 /** What the learner must still work out, and the window therefore hides. */
 export function puzzleOf(page: RunningPage, facts: Pick<WindowFacts, 'isPageVisible'>): Puzzle | undefined {
   const { state, drill, taskCount } = page;

@@ -8,6 +8,7 @@ import type { FromRehearsalPage, RehearsalPage, ReportPage } from '../../webview
 import { commitAll } from '../test/commit-all.ts';
 import { configMapText, deploymentText, serviceText, together } from '../test/manifests.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
+import { hides } from '../test/stand-in/secrets.ts';
 import type { Thread } from '../test/stand-in/threads.ts';
 import type { User } from '../test/stand-in/user.ts';
 
@@ -257,4 +258,15 @@ test('takes an untitled file alone, and keeps two versions in one folder apart',
       { order: { paths: named('service.yaml', 'web.yaml'), from: named('service.yaml', 'web-old.yaml') } },
       { order: { paths: [String(untitled?.uri)] }, unsaved: { [String(untitled?.uri)]: content } },
     ]);
+  }));
+
+test('the report stays open during a question, and closes when a drill begins', () =>
+  withUser({ files, hasCluster: false }, async (user) => {
+    limitTo(user, 'drain');
+    await user.opens('app/web.yaml');
+    await user.runs('rehearse');
+    hides(user, 'answer');
+    expect(user.window.panels.find('kubelab.rehearsal')).toBeDefined();
+    hides(user, 'causes');
+    expect(user.window.panels.find('kubelab.rehearsal')).toBeUndefined();
   }));

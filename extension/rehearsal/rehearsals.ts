@@ -54,7 +54,7 @@ export class Rehearsals implements vscode.Disposable {
       ),
       this.#panel.onVisibility(() => this.#panel.isVisible && void this.#marks?.compare()),
       this.#panel.onClose(() => this.#forget()),
-      app.secrecy.onChange(() => app.secrecy.hidesCauses && this.#panel.dispose()),
+      app.secrecy.onHide('rehearsal', () => this.#panel.dispose()),
     );
   }
 

@@ -63,8 +63,7 @@ export class Rejections implements vscode.Disposable {
   /** Returns whether the user sees it on the card. Otherwise the caller shows the notification. */
   async show(rejection: Rejection): Promise<boolean> {
     const [action] = this.#lab.isRunning ? await this.#lab.call('episodes', { limit: 1 }).catch(() => []) : [];
-    // In a drill or an exam, the repair is the learner's task.
-    const remedy = this.#editor.secrecy.hidesCauses || needsEdit(rejection) ? undefined : rejection.remedy;
+    const remedy = needsEdit(rejection) ? undefined : this.#editor.secrecy.shown('remedy', rejection.remedy);
     this.clear();
     this.#newest = { ...rejection, remedy, after: action?.root ?? 0, isEdited: false };
     this.#post();

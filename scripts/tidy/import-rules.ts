@@ -365,6 +365,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       ...lab('host/downloads', 'host/node/downloads/load-node-downloads.ts', 'host/browser/stored-text.ts'),
       'webview/home/teach/protocol.ts',
       'webview/protocol.ts',
+      'webview/secrecy-table.ts',
       'webview/extension-api.ts',
       'webview/lesson/protocol.ts',
       'webview/tour/protocol.ts',

@@ -14,6 +14,7 @@ import {
   webPod,
   webPods,
 } from '../testing/pictures.ts';
+import { shownArchitecture } from '../store/secrecy.ts';
 import type { ArchitectureElement } from './architecture-element.ts';
 import { architectureFile } from '../../lab-cluster/explain/view-model/architecture/architecture-file.ts';
 
@@ -67,6 +68,8 @@ async function show(first: Partial<ArchitectureElement>) {
   return { element, set, events, motions };
 }
 
+const lesson = { place: '', title: '', hidesCauses: true };
+const inDrill = (flow?: Flow) => shownArchitecture({ lesson }, { flow, isLive: true });
 const labelOf = (part: string) => find(`[data-part="${part}"]`).getAttribute('aria-label');
 const kubelets = () => values('[data-component^="kubelet/"]', 'data-component');
 const pods = () => values('[data-object^="pods/"]', 'aria-label');
@@ -115,7 +118,7 @@ test('with a subject, the acting part keeps its bar in the strip, and Enter unfo
 });
 
 test('a drill looks the same whether or not its components run', async () => {
-  const { element, set } = await show({ hidesCauses: true });
+  const { element, set } = await show(inDrill());
   const healthy = element.innerHTML;
   const components = element.picture.components.map((row) => ({ ...row, up: false }));
   await set({ picture: pictureWith({ components }) });
@@ -126,7 +129,7 @@ test('a drill shows the arrows of a step without their texts', async () => {
   const { element, set } = await show({ flow: flowTo('node-1'), step: 1 });
   const found = () => ['data-span="7"', 'new pod', 'Started'].map((text) => element.innerHTML.includes(text));
   expect(found()).toEqual([true, true, true]);
-  await set({ hidesCauses: true });
+  await set(inDrill(element.flow));
   expect(found()).toEqual([true, false, false]);
 });
 
@@ -153,7 +156,7 @@ test('the verdict on a workload points at what holds it up, and not at a control
 });
 
 test('says that etcd has no quorum, and that a pod waits for a node', async () => {
-  await show({ picture: pictureWith({ ...noQuorum, pods: [webPod('late', '', unschedulable)] }) });
+  await show({ picture: pictureWith({ ...noQuorum, pods: [webPod('queued', '', unschedulable)] }) });
   expect(labelOf('etcd')).toContain('no quorum');
   expect(pods()).toEqual([expect.stringContaining('waits for a node')]);
 });
@@ -245,6 +248,25 @@ test('only a real heartbeat or step moves a bead, and none moves with reduced mo
   await set({ step: 1 });
   await click('[data-step="1"]');
   expect([motions, events]).toEqual([[], [['kl-step', { number: 1 }]]]);
+});
+
+test('no bead moves in a drill, because a node without heartbeats would stand out', async () => {
+  const picture = { ...pictureWith(), heartbeats: { 'node-1': '1', 'node-2': '2' } };
+  const { set, motions } = await show({ picture, ...inDrill() });
+  await set({ picture: { ...picture, heartbeats: { 'node-1': '3', 'node-2': '2' } } });
+  await set(inDrill(flowTo('node-1')));
+  expect(motions).toEqual([]);
+});
+
+test("an open question hides the scheduler's queue and the countdowns", async () => {
+  const { element, set } = await show({
+    picture: pictureWith({ ...switchedOff, pods: [webPod('queued', '', unschedulable)] }),
+  });
+  const found = () => ['-queued', 'NotReady in'].map((text) => element.innerHTML.includes(text));
+  expect(found()).toEqual([true, true]);
+  const question = { ...lesson, hidesCauses: false, hidesAnswer: true };
+  await set(shownArchitecture({ lesson: question }, { flow: undefined, isLive: true }));
+  expect(found()).toEqual([false, false]);
 });
 
 test('a saved picture has the sentence of its step as text, plain colours, and no button', () => {

@@ -17,7 +17,7 @@ import { emptyPicture, type Picture } from '../store/picture.ts';
 import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import { architectureOf } from '../../lab-cluster/explain/view-model/architecture/architecture-of.ts';
-import { architectureWithoutCauses, flowWithoutWords } from '../../lab-cluster/explain/symptoms/architecture.ts';
+import type { ArchitectureFilter } from '../../lab-cluster/explain/symptoms/architecture.ts';
 import { runBeads } from './beads.ts';
 import styles from './architecture-element.css' with { type: 'text' };
 
@@ -35,8 +35,8 @@ export class ArchitectureElement extends ViewElement {
   @property({ attribute: false }) nowUs: number | undefined;
   @property({ attribute: false }) selected = '';
   @property({ attribute: false }) taught: readonly PartKind[] | undefined;
-  @property({ attribute: false }) hidesCauses = false;
-  @property({ attribute: false }) hidesNext = false;
+  /** Takes parts out of the diagram before it is painted. */
+  @property({ attribute: false }) filter: ArchitectureFilter | undefined;
   @property({ attribute: false }) showsSystemPods = false;
   @property({ attribute: false }) isLive = false;
   @state() isUnfolded = false;
@@ -45,8 +45,8 @@ export class ArchitectureElement extends ViewElement {
   #opened: string | undefined;
 
   /** The arguments of these two only say when to compute again. */
-  readonly #cluster = memo((..._changes: unknown[]) =>
-    (this.hidesCauses ? architectureWithoutCauses : architectureOf)(this.picture, this),
+  readonly #cluster = memo(
+    (..._changes: unknown[]) => this.filter?.(architectureOf, this.picture, this) ?? architectureOf(this.picture, this),
   );
   readonly #paint = memo((cluster: Architecture, ..._changes: unknown[]) => {
     const { width, height, flow, step, selected, taught, isLive, picture, nowUs = picture.timeUs } = this;
@@ -54,7 +54,7 @@ export class ArchitectureElement extends ViewElement {
     const machine = [...cluster.planes, ...cluster.workers].find((each) => holds(each, selected))?.name;
     this.#opened = selected === `nodes/${machine}` || machine === this.#opened ? machine : undefined;
     const choices = {
-      flow: flow && this.hidesCauses ? flowWithoutWords(flow) : flow,
+      flow,
       step,
       selected,
       taught,
@@ -68,7 +68,7 @@ export class ArchitectureElement extends ViewElement {
   protected override render() {
     // Time and heartbeats alone change nothing that is painted.
     const { revision: _revision, heartbeats: _heartbeats, timeUs, ...lists } = this.picture;
-    const cluster = this.#cluster(...Object.values(lists), this.hidesCauses, this.hidesNext, this.showsSystemPods);
+    const cluster = this.#cluster(...Object.values(lists), this.filter, this.showsSystemPods);
     const seconds = cluster.countdowns
       .slice(0, 3)
       .map(({ atUs }) => Math.ceil((atUs - (this.nowUs ?? timeUs)) / 1_000_000));
@@ -105,7 +105,7 @@ export class ArchitectureElement extends ViewElement {
     }
     if (current && (changed.has('step') || changed.has('height') || before?.root !== flow?.root))
       this.#reveal(painted, step);
-    if (step > 0 || !this.isLive || this.hidesCauses || changed.has('isLive')) return;
+    if (step > 0 || !this.isLive || changed.has('isLive')) return;
     if (flow !== before) {
       const seen = new Set(before?.steps.map(({ span }) => span));
       runBeads(

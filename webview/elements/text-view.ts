@@ -1,17 +1,16 @@
 // The text view: the content of the picture as text, for screen readers and for users who prefer text.
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state as stateProperty } from 'lit/decorators.js';
-import { hidesExplanations } from '../store/secrecy.ts';
 import type { LoopRow, NodeRow, ServiceRow } from '../../lab-cluster/index.ts';
 import { overviewText } from '../store/attention.ts';
 import type { Conductor } from '../store/conductor.ts';
-import { etcdText, memberText } from '../store/etcd.ts';
-import { standingOf } from '../store/instances.ts';
 import { partOf, placeOf } from '../store/places.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
 import { podLabel, podLook, podObject, rollouts } from '../store/pods.ts';
-import { lastRefusal, stateText, waitingClients } from '../store/cluster-state.ts';
-import { pictureOf, shownFlow } from '../store/subject.ts';
+import { lastRefusal, waitingClients } from '../store/cluster-state.ts';
+import { pictureOf } from '../store/subject.ts';
+import { textContentOf } from '../store/text-content.ts';
+import type { TextContent } from '../store/text-types.ts';
 import { lastingProblems, ownAssumptions } from '../store/verdicts.ts';
 import { bookmarksOf, dueOf, isPast, nowOf, shownClock } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
@@ -50,24 +49,24 @@ export class TextView extends ViewElement {
   protected override render() {
     const { state, conductor } = this;
     const { picture } = state;
+    const content = textContentOf(state);
     const rolling = rollouts(picture.pods.values());
     const keepScroll = (event: Event) => this.#scroll.keep(event.currentTarget as HTMLElement, conductor);
     return html`<div class="text-view" tabindex="0" role="document" aria-label="The cluster as text" @scroll=${keepScroll}>
-      ${now(state)}${isPast(state) ? nothing : requests(state)}${due(state)}${verdicts(state)}${this.#steps()}${subject(state)}
+      ${now(state, content)}${isPast(state) ? nothing : requests(state)}${due(state)}${verdicts(state)}${this.#steps(content)}${subject(picture, content)}
       <h2>Workloads</h2>
       <ul>${picture.loops.map((loop) => workload(loop, rolling.get(loop.key)))}</ul>
       <h2>Services</h2>
       <ul>${picture.services.map(service)}</ul>
       <h2>Nodes</h2>
-      <ul>${picture.nodes.map((row) => node(row, state, this.opened.includes(row.name) ? undefined : () => this.#open(row.name)))}</ul>
+      <ul>${picture.nodes.map((row) => node(row, picture, content, this.opened.includes(row.name) ? undefined : () => this.#open(row.name)))}</ul>
       <h2>Control plane</h2>
-      <ul>${controlPlane(state)}</ul>
+      <ul>${controlPlane(content)}</ul>
     </div>`;
   }
 
-  #steps() {
-    const flow = shownFlow(this.state);
-    if (flow === undefined || flow.steps.length === 0 || hidesExplanations(this.state)) return nothing;
+  #steps({ flow }: TextContent) {
+    if (flow === undefined || flow.steps.length === 0) return nothing;
     const items = flow.steps.map(
       ({ number, sentence: text, evidence, note = '', caveat = '' }) =>
         html`<li aria-current=${number === pictureOf(this.state).step ? 'step' : nothing}>
@@ -80,21 +79,17 @@ export class TextView extends ViewElement {
   }
 }
 
-/** What the architecture diagram makes room for: the subject of the current step, or a cluster under construction. */
-function subject(state: ViewState): TemplateResult | typeof nothing {
-  const step = shownFlow(state)?.steps[pictureOf(state).step - 1];
-  const shown = step ? step.subject : state.picture.construction;
-  if (shown === undefined || hidesExplanations(state)) return nothing;
-  const items = subjectText(shown, architectureOf(state.picture)).map((text) => html`<li>${text}</li>`);
-  return html`<h2>${step ? `At step ${step.number}` : 'Under construction'}</h2><ul>${items}</ul>`;
+function subject(picture: Picture, content: TextContent): TemplateResult | typeof nothing {
+  if (content.subject === undefined) return nothing;
+  const { title, shown } = content.subject;
+  const items = subjectText(shown, architectureOf(picture)).map((text) => html`<li>${text}</li>`);
+  return html`<h2>${title}</h2><ul>${items}</ul>`;
 }
 
-function now(state: ViewState): TemplateResult {
+function now(state: ViewState, { progress }: TextContent): TemplateResult {
   const { picture, lab } = state;
   const bookmarks = bookmarksOf(state);
-  // As in the architecture diagram, a drill shows the scheduler's queue, and a question hides it.
-  const isAsking = state.lesson?.hidesAnswer === true;
-  const pending = isAsking ? [] : podsOn(picture, '');
+  const pending = progress?.unscheduled ?? [];
   const place = isPast(state) ? 'in the past' : lab?.paused === true ? 'live and paused' : 'live';
   const pods = pending.length === 0 ? 'Every pod has a node.' : `${plural(pending.length, 'pod')} unscheduled.`;
   const text = `Virtual time ${shownClock(state)}, revision ${count(picture.revision)}, ${place}.`;
@@ -107,9 +102,8 @@ function now(state: ViewState): TemplateResult {
   const marks = bookmarks
     .map((mark) => `${mark.name} (revision ${count(mark.revision)}${mark.isHere ? '' : ' of another timeline'})`)
     .join(', ');
-  const summary = state.lesson?.hidesCauses === true ? 'Faults are hidden in this task.' : stateText(state);
   return html`<h2>Now</h2>
-    <p>${text} ${overviewText(picture)} ${isAsking ? nothing : `${summary} ${pods}`}</p>
+    <p>${text} ${overviewText(picture)} ${progress === undefined ? nothing : `${progress.summary} ${pods}`}</p>
     ${pending.length === 0 ? nothing : html`<ul>${items}</ul>`}
     ${bookmarks.length === 0 ? nothing : html`<p>Bookmarks: ${marks}.</p>`}`;
 }
@@ -211,12 +205,13 @@ function service({
 /** With `listAll`, a long list has only the pods that are not ready, and a button for the others. */
 function node(
   { name, state, runtime, cpuMilli, memoryBytes }: NodeRow,
-  { picture, lesson }: ViewState,
+  picture: Picture,
+  { stopped }: TextContent,
   listAll: (() => void) | undefined,
 ): TemplateResult {
   const cpu = percent(cpuMilli.requested, cpuMilli.allocatable);
   const memory = percent(memoryBytes.requested, memoryBytes.allocatable);
-  const text = `, ${state}, its pods request ${cpu} % of its CPU and ${memory} % of its memory.${lesson?.hidesCauses === true ? '' : downOn(picture, name)}`;
+  const text = `, ${state}, its pods request ${cpu} % of its CPU and ${memory} % of its memory.${downOn(stopped, name)}`;
   const agents = ['kubelet', runtime, 'kube-proxy'].map((agent) => html` ${componentLink(`${agent}/${name}`, agent)}`);
   const pods = podsOn(picture, name);
   const shown =
@@ -234,32 +229,18 @@ function componentLink(component: string, title: string): TemplateResult {
   return html`<button class="link" data-component=${component}>${title}</button>${jobOf(component)}`;
 }
 
-function downOn(picture: Picture, node: string): string {
-  const down = picture.components
-    .filter((row) => placeOf(row.name).node === node && !row.up)
-    .map((row) => row.name.split('/')[0]);
+function downOn(stopped: readonly string[], node: string): string {
+  const down = stopped.filter((name) => placeOf(name).node === node).map((name) => name.split('/')[0]);
   return down.length === 0 ? '' : ` Down: ${down.join(', ')}.`;
 }
 
-function controlPlane({ picture, lesson }: ViewState): readonly TemplateResult[] {
-  const processes = picture.components.filter((row) => placeOf(row.name).node === '' && !row.name.startsWith('etcd'));
-  if (lesson?.hidesCauses === true) {
-    const links = [
-      ...picture.etcd.map(({ name }) => componentLink(name, name)),
-      ...processes.map(({ name }) => componentLink(name, placeOf(name).title)),
-    ];
-    return links.map((link) => html`<li>${link}</li>`);
-  }
+function controlPlane({ store, controlPlane: lines }: TextContent): readonly TemplateResult[] {
   return [
-    ...(picture.etcd.length > 1 || picture.etcdStatus.alarms.length > 0
-      ? [html`<li>${componentLink('etcd', 'Store')}: ${etcdText(picture).replaceAll('**', '')}</li>`]
-      : []),
-    ...picture.etcd.map((member) => html`<li>${componentLink(member.name, member.name)}: ${memberText(member)}.</li>`),
-    ...processes.map((row) => {
-      const { name, watches } = row;
-      const watched = watches.length === 0 ? '' : `, watches ${watches.join(', ')}`;
-      return html`<li>${componentLink(name, placeOf(name).title)}: ${standingOf(row)}${watched}.</li>`;
-    }),
+    ...(store === undefined ? [] : [html`<li>${componentLink('etcd', 'Store')}: ${store}</li>`]),
+    ...lines.map(
+      ({ name, title, state }) =>
+        html`<li>${componentLink(name, title)}${state === undefined ? '' : `: ${state}.`}</li>`,
+    ),
   ];
 }
 

@@ -101,7 +101,7 @@ describe('a lesson', () => {
     await press('w');
     await click(button('More'));
     expect(parts()).toBe('architecture card');
-    expect(diagram('hidesCauses')).toBe(true);
+    expect(find('kl-architecture').textContent).toContain('faults are hidden');
   });
 
   test('hides the sequence diagram and the texts of steps during a drill', async () => {

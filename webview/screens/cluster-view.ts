@@ -17,7 +17,7 @@ import type { RequestScreens } from '../inside/request/request-screen.ts';
 import { withResult } from '../result/result-screen.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { keepEqual } from '../store/memo.ts';
-import { allowedOffers, hidesExplanations, secrecySentence } from '../store/secrecy.ts';
+import { allowedOffers, puzzleSentence, shownPart } from '../store/secrecy.ts';
 import { shownRequest } from '../store/shown-request.ts';
 import { shownReport } from '../store/shown-result.ts';
 import { messageText } from '../store/steps.ts';
@@ -143,7 +143,7 @@ export class ClusterView extends ViewElement {
 
   #layOut() {
     const view = this.store.state;
-    const isBrief = hidesExplanations(view) || isOpen(view, 'legend', 'requests');
+    const isBrief = puzzleSentence(view) !== undefined || isOpen(view, 'legend', 'requests');
     const isReport = shownReport(view) !== undefined;
     const layOut = (isExplained: boolean) => {
       const layout = layOutFrame({
@@ -169,7 +169,7 @@ export class ClusterView extends ViewElement {
     const shown = shownFilm(view);
     const film = shown && this.#loadedScreens()?.film.screenOf(context, shown);
     if (film !== undefined) return film;
-    const sentence = secrecySentence(view);
+    const sentence = puzzleSentence(view);
     if (sentence === undefined) return withLastTrial(withWaysToFilm(this.#usualScreen(context), context), context);
     return this.#startScreen(context) ?? this.#puzzleScreen(context, sentence);
   }
@@ -184,7 +184,7 @@ export class ClusterView extends ViewElement {
   #puzzleScreen(context: ScreenContext, sentence: string): Screen {
     const story: Story = { tone: 'plain', sign: { icon: 'flag' }, sentence, offers: [] };
     const screen = puzzleScreen(context, story, this.themeVersion);
-    const request = context.view.lesson?.hidesAnswer === true ? undefined : shownRequest(context.view);
+    const request = shownPart(context.view, 'requestAnswer', shownRequest(context.view));
     const client = request && this.#loadedScreens()?.request.clientOnly(context, request);
     return client === undefined ? screen : { ...screen, ...client, menu: [] };
   }

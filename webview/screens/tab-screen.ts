@@ -12,6 +12,7 @@ import type { Offer } from '../store/caption.ts';
 import { count } from '../store/format.ts';
 import { boxFor } from '../store/opened-box.ts';
 import { shownOpening } from '../store/opening.ts';
+import { shownArchitecture } from '../store/secrecy.ts';
 import { shownReport } from '../store/shown-result.ts';
 import {
   captionOf,
@@ -108,10 +109,14 @@ export function previewScreen(
 
 export function architecture(view: ViewState, size: Size): unknown {
   const { lesson } = view;
-  const flow = shownFlow(view);
-  return html`<kl-architecture .picture=${view.picture} .width=${size.width} .height=${size.height} .flow=${flow?.kind === 'action' ? flow : undefined} .step=${pictureOf(view).step}
+  const whole = shownFlow(view);
+  const { flow, filter, isLive } = shownArchitecture(view, {
+    flow: whole?.kind === 'action' ? whole : undefined,
+    isLive: !isPast(view),
+  });
+  return html`<kl-architecture .picture=${view.picture} .width=${size.width} .height=${size.height} .flow=${flow} .step=${pictureOf(view).step}
     .nowUs=${nowOf(view)} .selected=${selectedName(view)} .taught=${view.showsAllParts ? undefined : lesson?.taught}
-    .hidesCauses=${lesson?.hidesCauses === true} .hidesNext=${lesson?.hidesAnswer === true} .showsSystemPods=${view.showsSystemPods} .isLive=${!isPast(view)}></kl-architecture>`;
+    .filter=${filter} .showsSystemPods=${view.showsSystemPods} .isLive=${isLive}></kl-architecture>`;
 }
 
 function tabPicture({ view, conductor, size }: ScreenContext, themeVersion: number): unknown {

@@ -2,6 +2,7 @@
 // fault begins.
 import { faultsAt } from './faults.ts';
 import { placeOf } from './places.ts';
+import { shownComponents } from './secrecy.ts';
 import type { ObjectChoice, UserActions } from './user-actions.ts';
 import type { ViewData } from './view-data.ts';
 
@@ -11,7 +12,7 @@ export function repairChoices({ picture }: ViewData, place: string, actions: Use
 
 /** Empty for a part of the picture that is no process. A controller stands for its manager. */
 export function componentChoices(view: ViewData, component: string, actions: UserActions): readonly ObjectChoice[] {
-  const { components } = view.picture;
+  const components = shownComponents(view);
   const row =
     components.find(({ name }) => name === component) ??
     components.find(
@@ -42,7 +43,7 @@ export function componentChoices(view: ViewData, component: string, actions: Use
   ];
   return [
     ...repairChoices(view, name, actions),
-    ...(up || view.lesson?.hidesCauses === true ? own : []),
+    ...(up ? own : []),
     // The editor takes the name of a component in this form.
     { label: 'Pause the cluster when it writes', act: () => actions.enter(`components/${component}`, 'addBreakpoint') },
     ...(host === 'cloud' || host === 'router' ? [] : [more(`Faults on ${host}…`, host)]),

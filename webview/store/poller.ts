@@ -92,8 +92,8 @@ export class Poller {
   /** Stays the same while there is nothing new. */
   #mark(): string {
     const { lab, picture, cursor, showsEveryMessage, lesson } = this.#store.state;
-    // At the end of a drill, the same cluster has more to tell.
-    const wishes = `${this.#followed() || lab?.newest} ${showsEveryMessage} ${this.#folder()} ${lesson?.hidesCauses}`;
+    // The same cluster may have more to tell once a lesson has moved on or ended.
+    const wishes = `${this.#followed() || lab?.newest} ${showsEveryMessage} ${this.#folder()} ${lesson?.place}`;
     const revision = Math.max(lab?.revision ?? 0, cursor.at === 'live' ? picture.revision : 0);
     return `${revision} ${lab?.newest ?? 0} ${lab?.idle === true} ${lab?.paused === true ? lab.timeUs : ''} ${wishes}`;
   }

@@ -33,6 +33,16 @@ describe('the trace', () => {
     expect(polled(view)).toEqual(isRequested ? ['episodes', 'timeline'] : []);
   });
 
+  test('is requested again when a drill ends, because the same cluster then has more to tell', async () => {
+    const view = await connect(smallScene);
+    await view.editorState({ lesson: { place: 'Drill, 0 of 5 points', title: 'Repair', hidesCauses: true } });
+    await pass(2000);
+    view.asked();
+    await view.editorState({ lesson: { place: 'Time is up: 0 of 5 points', title: 'Repair', hidesCauses: false } });
+    await pass(2000);
+    expect(polled(view)).toEqual(['episodes', 'timeline']);
+  });
+
   test('is requested every 250 ms and the timeline every second while the cluster works, with one request at a time', async () => {
     const times: string[] = [];
     const note = (name: string) => times.push(`${name} ${Math.round(performance.now() / 10) * 10}`);

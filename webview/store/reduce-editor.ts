@@ -2,7 +2,7 @@
 import { type EditorState, firstEditorState, type LessonStrip, type RejectedApply } from '../protocol.ts';
 import { isOpen, without } from './levels.ts';
 import { givingWay, withLessonBox, withLevel, withLevels, withPreview } from './reduce-levels.ts';
-import { clusterNow, withoutPath, withSubject } from './reduce-subject.ts';
+import { clusterNow, withSubject } from './reduce-subject.ts';
 import { withLesson } from './tabs.ts';
 import { initialState, type ViewState } from './view-state.ts';
 
@@ -33,10 +33,7 @@ export function editorStateOf(state: ViewState): Partial<ViewState> {
   return Object.fromEntries(Object.entries(state).filter(([field]) => fields.includes(field)));
 }
 
-function withStrip(before: ViewState, strip: LessonStrip | undefined): ViewState {
-  const isNewQuestion = strip?.hidesAnswer === true && strip.title !== before.lesson?.title;
-  // A request of an earlier task would cover the experiment that follows a question.
-  const state = isNewQuestion ? withoutPath(before) : before;
+function withStrip(state: ViewState, strip: LessonStrip | undefined): ViewState {
   return {
     ...withLessonBox(state, strip),
     ...(strip?.showsSystemPods !== state.lesson?.showsSystemPods && {

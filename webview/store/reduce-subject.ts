@@ -39,10 +39,9 @@ export function withoutPath(state: ViewState): ViewState {
   return shownRequest(state) === undefined ? state : withSubject(state, clusterNow);
 }
 
-/** A drill has no path to show. A new request replaces the steps of an older one, unless they are playing. */
+/** A new request replaces the steps of an older one, unless they are playing. */
 export function withSeenPacket(state: ViewState, walk: PacketWalk): ViewState {
   const shown = pictureOf(state).walk;
-  if (state.lesson?.hidesCauses === true && shown === undefined) return state;
   // A film covers the subject, and Back must lead to where the user has opened it.
   if (isOpen(state, 'film')) return state;
   // The card of a known route already tells of this request.

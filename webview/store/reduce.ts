@@ -30,8 +30,9 @@ import {
   withStep,
   withSubject,
 } from './reduce-subject.ts';
-import { allowedLevels } from './secrecy.ts';
+import { allowedLevels, beginsQuestion, shownPart } from './secrecy.ts';
 import { type ScreenMemory, withMemory } from './screen-memory.ts';
+import { pictureOf } from './subject.ts';
 import { mayReplayVisit, needsDiagram, withChosenTab, withLesson } from './tabs.ts';
 import { topicOf } from './topic.ts';
 import { sameCursor, type Scroll, type Switches, type Timeline } from './view-data.ts';
@@ -116,7 +117,7 @@ const reducers: Reducers = {
   timeline: (state, { timeline }) => ({ ...state, timeline }),
   keys: (state, { keys }) => ({ ...state, keys }),
   flows: (state, { flows }) => ({ ...state, flows }),
-  packetSeen: (state, { walk }) => withSeenPacket(state, walk),
+  packetSeen,
   rewound,
 
   replay: (state, { flow, step }) => withStep({ ...givingWay(state, 'otherSubject'), flow, subject: clusterNow }, step),
@@ -140,7 +141,9 @@ const reducers: Reducers = {
   announce: (state, { text }) => ({ ...state, announcement: text }),
   problem: (state, { text }) => ({ ...state, problem: text }),
 
-  editorState: (state, { changes }) => withEditorState(state, changes),
+  // A request of an earlier task would cover the experiment that follows a question.
+  editorState: (state, { changes }) =>
+    withEditorState(beginsQuestion(state, changes) ? withoutPath(state) : state, changes),
 };
 
 export function reduce(state: ViewState, action: Action): ViewState {
@@ -166,6 +169,12 @@ function atScene(before: ViewState, scene: Scene): ViewState {
   // A box is explained through its selection, and stays the subject while the user moves through its time.
   const keepsSelection = state.isExplained && levelOf(state, 'box')?.box !== undefined;
   return keepsSelection ? withScene(state, scene) : withSubject(state, scene);
+}
+
+/** A packet that opens no path may still replace the request that is on screen. */
+function packetSeen(state: ViewState, { walk }: { readonly walk: PacketWalk }): ViewState {
+  const shown = pictureOf(state).walk ?? shownPart(state, 'requestPath', walk);
+  return shown === undefined ? state : withSeenPacket(state, walk);
 }
 
 function rewound(state: ViewState): ViewState {

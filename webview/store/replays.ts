@@ -45,13 +45,8 @@ export class Replays {
    * chose.
    */
   introduce(root: SpanId): void {
-    const { tabs, lesson } = this.#store.state;
-    if (
-      lesson?.hidesCauses === true ||
-      isOpen(this.#store.state, 'box', 'trial') ||
-      (tabs.task !== '' && tabs.tab !== 'cluster')
-    )
-      return;
+    const { tabs } = this.#store.state;
+    if (isOpen(this.#store.state, 'box', 'trial') || (tabs.task !== '' && tabs.tab !== 'cluster')) return;
     this.#awaited = root;
     this.#store.dispatch({ do: 'restore', part: { tabs: { ...tabs, tab: 'cluster' } } });
   }

@@ -1,12 +1,23 @@
-// Decides what the view may show while the learner must find a cause or predict an answer. The store gives out its
-// state only through `shownState`, so a screen can draw whatever it gets. A level or an offer that is missing from the
-// tables doesn't compile.
+// Takes out of the view's data what must stay hidden while the learner finds a cause or predicts an answer. The store
+// gives out its state only through `shownState`, and what a screen derives from it passes through the other functions
+// here. A level or an offer that is missing from the tables doesn't compile.
 import type { ObjectAction } from '../../lab-cluster/base/text/object-actions.ts';
+import {
+  type ArchitectureFilter,
+  architectureWithoutCauses,
+  architectureWithoutFuture,
+  componentWithoutState,
+  flowWithoutWords,
+} from '../../lab-cluster/explain/symptoms/architecture.ts';
 import { diagramWithoutCauses } from '../../lab-cluster/explain/symptoms/diagram.ts';
+import type { ComponentRow } from '../../lab-cluster/index.ts';
+import type { Flow } from '../../lab-cluster/pictures/flow-types.ts';
+import { type Hidden, isShown, type SecretPart } from '../secrecy-table.ts';
 import type { Level, LevelKind } from './levels.ts';
 import { memo } from './memo.ts';
 import type { Operation } from './operation.ts';
 import type { Picture } from './picture.ts';
+import type { TextContent } from './text-types.ts';
 import type { Application, ViewData } from './view-data.ts';
 
 type HasLesson = Pick<ViewData, 'lesson'>;
@@ -62,25 +73,78 @@ const OFFERS: Readonly<Record<Operation['do'], Rule>> = {
   startCluster: 'shown',
 };
 
-export function hidesExplanations({ lesson }: HasLesson): boolean {
-  return lesson?.hidesCauses === true || lesson?.hidesAnswer === true;
+const SENTENCES: Readonly<Record<Hidden, string | undefined>> = {
+  nothing: undefined,
+  answer: 'Predict first. The explanations return after your answer.',
+  causes: 'During a drill, the causes are hidden until you finish.',
+};
+
+function hiddenIn({ lesson }: HasLesson): Hidden {
+  if (lesson?.hidesAnswer === true) return 'answer';
+  return lesson?.hidesCauses === true ? 'causes' : 'nothing';
+}
+
+function shows(view: HasLesson, part: SecretPart): boolean {
+  return isShown(part, hiddenIn(view));
+}
+
+/** Returns the value, or undefined while that part of the view is hidden. */
+export function shownPart<Value>(view: HasLesson, part: SecretPart, value: Value): Value | undefined {
+  return shows(view, part) ? value : undefined;
 }
 
 /** What the card says in place of an explanation. Undefined while nothing is hidden. */
-export function secrecySentence({ lesson }: HasLesson): string | undefined {
-  if (lesson?.hidesAnswer === true) return 'Predict first. The explanations return after your answer.';
-  return lesson?.hidesCauses === true ? 'During a drill, the causes are hidden until you finish.' : undefined;
+export function puzzleSentence(view: HasLesson): string | undefined {
+  return SENTENCES[hiddenIn(view)];
+}
+
+/** Whether these changes bring another task that begins with a question. */
+export function beginsQuestion(before: HasLesson, { lesson }: Partial<HasLesson>): boolean {
+  return hiddenIn({ lesson }) === 'answer' && lesson?.title !== before.lesson?.title;
 }
 
 /** The lab knows nothing of an open question, so its answers still have their problems and their due events. */
 export function shownState<View extends ViewData>(view: View): View {
-  if (!hidesExplanations(view)) return view;
+  if (shows(view, 'verdicts')) return view;
   return {
     ...view,
     picture: shownPicture(view.picture),
     application: view.application && shownApplication(view.application),
     film: view.levels.some(({ kind }) => kind === 'film') ? view.film : undefined,
     lastTrial: undefined,
+  };
+}
+
+/** In a drill every component seems to run, because the one that is down may be the cause. */
+export function shownComponents(view: ViewData): readonly ComponentRow[] {
+  const { components } = view.picture;
+  return shows(view, 'componentStates') ? components : components.map(componentWithoutState);
+}
+
+interface ArchitectureInput {
+  readonly flow: Flow | undefined;
+  /** A live diagram animates the messages between the components, so a silent one would stand out. */
+  readonly isLive: boolean;
+  readonly filter?: ArchitectureFilter;
+}
+
+export function shownArchitecture(view: HasLesson, whole: ArchitectureInput): ArchitectureInput {
+  if (!shows(view, 'componentStates'))
+    return { flow: whole.flow && wordlessFlow(whole.flow), isLive: false, filter: architectureWithoutCauses };
+  return shows(view, 'schedulerQueue') ? whole : { ...whole, filter: architectureWithoutFuture };
+}
+
+export function shownText(view: HasLesson, whole: TextContent): TextContent {
+  return {
+    ...whole,
+    ...(!shows(view, 'steps') && { flow: undefined, subject: undefined }),
+    ...(!shows(view, 'schedulerQueue') && { progress: undefined }),
+    ...(!shows(view, 'componentStates') && {
+      progress: whole.progress && { ...whole.progress, summary: 'Faults are hidden in this task.' },
+      stopped: [],
+      store: undefined,
+      controlPlane: whole.controlPlane.map(({ name, title }) => ({ name, title })),
+    }),
   };
 }
 
@@ -99,11 +163,12 @@ export function allowedActions(view: HasLesson, actions: readonly ObjectAction[]
 }
 
 function allows(view: HasLesson, rule: Rule): boolean {
-  return rule === 'shown' || !hidesExplanations(view);
+  return rule === 'shown' || shows(view, 'explanations');
 }
 
 // The elements compare their inputs by identity, and paint again if one has changed.
 const none = [] as const;
+const wordlessFlow = memo(flowWithoutWords);
 const shownDiagram = memo(diagramWithoutCauses);
 const shownPicture = memo((picture: Picture): Picture => ({ ...picture, problems: none, due: none }));
 const shownApplication = memo(

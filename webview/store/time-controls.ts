@@ -5,6 +5,7 @@ import type { ClusterFeeds } from './cluster-feeds.ts';
 import type { HostLink } from './host-link.ts';
 import { levelOf } from './levels.ts';
 import type { Replays } from './replays.ts';
+import { shownPart } from './secrecy.ts';
 import { shownRequest } from './shown-request.ts';
 import { bookmarksOf, dueOf } from './view-data.ts';
 import type { ViewStore } from './view-store.ts';
@@ -31,12 +32,8 @@ export class TimeControls {
   /** The bar's buttons then move through a replay, and leave the cluster alone. */
   get isReplay(): boolean {
     const { state } = this.#store;
-    return (
-      state.goal.at === 'past' ||
-      (levelOf(state, 'box')?.box === undefined &&
-        state.lesson?.hidesCauses !== true &&
-        shownRequest(state) !== undefined)
-    );
+    const request = shownPart(state, 'requestPath', shownRequest(state));
+    return state.goal.at === 'past' || (levelOf(state, 'box')?.box === undefined && request !== undefined);
   }
 
   /** In the live cluster it runs one event. */

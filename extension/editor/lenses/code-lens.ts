@@ -189,7 +189,7 @@ class LensProvider implements vscode.CodeLensProvider {
       uri,
       trafficTo,
       showsPast,
-      hidesCauses: this.#app.verdicts.hidesCauses,
+      hasVerdicts: this.#app.verdicts.hasVerdicts,
       canOpenPorts: host.hasPorts && vscode.workspace.isTrusted,
     };
     // Each use reads the settings.

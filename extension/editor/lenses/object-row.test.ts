@@ -28,7 +28,7 @@ interface Case extends Partial<RowContext> {
 }
 
 const OUTLINE = fromYaml<ManifestOutline>('start: 0, name: web, items: 0, note: "", isTemplate: false');
-const CONTEXT = fromYaml<RowContext>('uri: web.yaml, showsPast: false, hidesCauses: false, canOpenPorts: false');
+const CONTEXT = fromYaml<RowContext>('uri: web.yaml, showsPast: false, hasVerdicts: true, canOpenPorts: false');
 const SAME = fromYaml<Forecast>(
   'names: {kind: Deployment, name: web}, relation: same, effects: [], webhooks: [], outdatedPods: 0',
 );
@@ -36,11 +36,11 @@ const SAME = fromYaml<Forecast>(
 const completed = (forecasts: readonly Partial<Forecast>[]): readonly Forecast[] =>
   forecasts.map((each) => ({ ...SAME, ...each }));
 
-function windowThat({ hidesCauses }: Partial<RowContext>): App {
+function windowThat({ hasVerdicts }: Partial<RowContext>): App {
   const secrecy = new Secrecy();
-  secrecy.hide(hidesCauses === true ? 'causes' : 'nothing');
+  secrecy.hide(hasVerdicts === false ? 'causes' : 'nothing');
   const commands = ['why', 'lookInside', 'rehearse'].map((name) => ({ id: `kubelab.${name}`, reveals: 'causes' }));
-  return { secrecy, commands, lab: { hasExam: false } } as unknown as App;
+  return { secrecy, commands } as unknown as App;
 }
 
 /** A line has the object, and then the fields of `Case`. */

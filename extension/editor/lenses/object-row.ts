@@ -57,7 +57,7 @@ export type Presence = 'none' | 'starting' | 'loading' | 'unknown' | 'absent' | 
 export interface RowContext {
   readonly uri: vscode.Uri;
   readonly showsPast: boolean;
-  readonly hidesCauses: boolean;
+  readonly hasVerdicts: boolean;
   readonly canOpenPorts: boolean;
   readonly trafficTo?: readonly string[] | undefined;
 }
@@ -179,10 +179,10 @@ function stateOf(presence: Exclude<Presence, 'none'>, context: RowContext): Stat
   return context.showsPast ? { ...state, text: `${state.text} now`, gist: `${state.gist ?? state.text} now` } : state;
 }
 
-function storedState(stored: Stored, { hidesCauses }: RowContext): State {
+function storedState(stored: Stored, { hasVerdicts }: RowContext): State {
   const { ref, object, problem, assumption, brokenPod } = stored;
   const { reason, health: status, state, text: summary } = summarize(object, stored);
-  const health = shownHealth(status, problem !== undefined, { hidesCauses });
+  const health = shownHealth(status, problem !== undefined, { hasVerdicts });
   const counts = summary.replace(/^\d+\/\d+/, object.kind === 'Job' ? '$& succeeded' : '$& ready');
   const text = (withPods.has(ref.plural) ? counts : withoutServiceType(summary)) || 'in the cluster';
   const why = { command: 'kubelab.why', arguments: [ref] };
@@ -197,8 +197,8 @@ function storedState(stored: Stored, { hidesCauses }: RowContext): State {
     };
   if (assumption !== undefined && problem === undefined && (status === 'ok' || status === 'plain'))
     return { ...why, mark: 'assumed', text, tooltip: assumedLines(assumption).join('\n') };
-  // A drill hides broken links, so a Service with ready pods may still fail.
-  const isProven = health === 'ok' && !(hidesCauses && ref.plural === 'services');
+  // A Service with ready pods may still have a broken link, which only a verdict would tell.
+  const isProven = health === 'ok' && (hasVerdicts || ref.plural !== 'services');
   return {
     mark: shownState(health, state) ?? (isProven ? 'ready' : 'plain'),
     isProblem: health === 'bad',

@@ -3,9 +3,11 @@
 import type { App } from '../../app.ts';
 import { type Action, type Row, withoutEffects } from './lens-row.ts';
 
-export function shownRow({ secrecy, commands, lab }: App, whole: Row): Row {
-  if (!secrecy.hidesExplanations && !lab.hasExam) return whole;
-  const row = withoutEffects(whole);
+export function shownRow(app: App, whole: Row): Row {
+  return app.secrecy.shown('effectsOfApply', whole) ?? withoutRefused(app, withoutEffects(whole));
+}
+
+function withoutRefused({ secrecy, commands }: App, row: Row): Row {
   const refused = new Set(commands.filter((each) => secrecy.whyRefused(each) !== undefined).map(({ id }) => id));
   const isOffered = ({ command }: Action): boolean => !refused.has(command);
   return {

@@ -7,13 +7,26 @@ import type {
   ShownPod,
 } from '../../pictures/architecture/architecture-types.ts';
 import type { Flow } from '../../pictures/flow-types.ts';
-import { type ArchitectureChoice, architectureOf } from '../view-model/architecture/architecture-of.ts';
 import type { DrawnRows } from '../view-model/architecture/drawn-rows.ts';
+import type { PodChoice } from '../view-model/architecture/shown-pods.ts';
 import { isOwn } from '../view-model/own-rows.ts';
+import type { ComponentRow } from '../view-model/picture-types.ts';
 
-export function architectureWithoutCauses(rows: DrawnRows, choice: ArchitectureChoice = {}): Architecture {
-  const components = rows.components.map(({ problem: _problem, ...row }) => ({ ...row, up: true }));
-  const shown = architectureOf({ ...rows, components, faults: [] }, choice);
+/** The caller passes `architectureOf`, so that a page can load that code later than these filters. */
+type Draw = (rows: DrawnRows, choice: PodChoice) => Architecture;
+export type ArchitectureFilter = (draw: Draw, rows: DrawnRows, choice: PodChoice) => Architecture;
+
+/** Leaves out the scheduler's queue and the countdowns. */
+export function architectureWithoutFuture(draw: Draw, rows: DrawnRows, choice: PodChoice): Architecture {
+  return { ...draw(rows, choice), waiting: [], countdowns: [] };
+}
+
+export function componentWithoutState({ problem: _problem, ...row }: ComponentRow): ComponentRow {
+  return { ...row, up: true };
+}
+
+export function architectureWithoutCauses(draw: Draw, rows: DrawnRows, choice: PodChoice): Architecture {
+  const shown = draw({ ...rows, components: rows.components.map(componentWithoutState), faults: [] }, choice);
   const running = new Set(rows.components.flatMap(({ name, up }) => (up ? [name] : [])));
   const systemPods = [...rows.podsByNode.values()].flat().filter((row) => !isOwn(row) && !choice.showsSystemPods);
   const hidden = new Set(systemPods.map(({ namespace, name }) => `pods/${namespace}/${name}`));

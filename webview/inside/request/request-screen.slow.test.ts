@@ -175,3 +175,32 @@ test('marks neither value as wrong if a policy has dropped the request', async (
   expect(evidence()).toEqual(['Service api: targetPort: 3000', 'The process: listens on: 8080']);
   expect(texts('mark.wrong,mark.right')).toEqual([]);
 });
+
+test('in a drill, a request from the terminal opens no path, but it replaces the answer that is open', async () => {
+  const view = await open();
+  await view.editorState({ lesson: { place: 'Drill', title: 'Drill', hidesCauses: true } });
+  const newer = { ...walk, span: walk.span + 1 };
+  await view.receive({ type: 'packetSeen', walk: newer });
+  expect(view.state.subject).toEqual({ kind: 'packet', walk: newer });
+  view.conductor.returnToLive();
+  await pass(60_000);
+  await view.receive({ type: 'packetSeen', walk: { ...walk, span: walk.span + 2 } });
+  expect(view.state.subject.kind).toBe('cluster-now');
+});
+
+test('in a drill, the buttons of the bar run the cluster while an answer is open', async () => {
+  const view = await open();
+  expect(view.conductor.time.isReplay).toBe(true);
+  await view.editorState({ lesson: { place: 'Drill', title: 'Drill', hidesCauses: true } });
+  expect(view.conductor.time.isReplay).toBe(false);
+});
+
+test("a drill shows a request's answer, and an open question doesn't", async () => {
+  const view = await open();
+  const isAnswerShown = async (hiding: { readonly hidesCauses: boolean; readonly hidesAnswer?: true }) => {
+    await view.editorState({ lesson: { place: 'Task', title: 'Task', ...hiding } });
+    return [view.state.subject.kind, document.querySelector('kl-architecture') === null];
+  };
+  expect(await isAnswerShown({ hidesCauses: true })).toEqual(['packet', true]);
+  expect(await isAnswerShown({ hidesCauses: false, hidesAnswer: true })).toEqual(['packet', false]);
+});

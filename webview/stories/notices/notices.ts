@@ -7,7 +7,7 @@ import { noteOf, shownApplication } from '../../store/application.ts';
 import { nameOf, plural, sentence } from '../../store/format.ts';
 import type { Picture } from '../../store/picture.ts';
 import { podObject } from '../../store/pods.ts';
-import { hidesExplanations } from '../../store/secrecy.ts';
+import { shownPart } from '../../store/secrecy.ts';
 import { noteText, problemText, lastingProblems } from '../../store/verdicts.ts';
 import type { ViewData } from '../../store/view-data.ts';
 import { etcdNotices, machineryNotices } from './machinery.ts';
@@ -15,8 +15,10 @@ import { blankNotice, type Notice } from './notice.ts';
 import { refusals } from './refusal.ts';
 
 export function noticesOf(state: ViewData): readonly Notice[] {
-  // The picture always has the states of the processes, and a notice would point at the one that is down.
-  if (hidesExplanations(state)) return [];
+  return shownPart(state, 'notices', allNotices(state)) ?? [];
+}
+
+function allNotices(state: ViewData): readonly Notice[] {
   const { picture } = state;
   const problems = lastingProblems(picture);
   const faults = (picture.faults ?? []).toReversed();

@@ -20,12 +20,7 @@ const LINK_FAULTS: Readonly<Record<string, 'cut' | 'weak'>> = {
   'lose-packets': 'weak',
 };
 
-export interface ArchitectureChoice extends PodChoice {
-  /** Leaves out the scheduler's queue and the countdowns. */
-  readonly hidesNext?: boolean;
-}
-
-export function architectureOf(picture: DrawnRows, choice: ArchitectureChoice = {}): Architecture {
+export function architectureOf(picture: DrawnRows, choice: PodChoice = {}): Architecture {
   const processes = new Processes(picture);
   const { faults } = processes;
   const marked = withFaults(picture, faults);
@@ -57,14 +52,14 @@ export function architectureOf(picture: DrawnRows, choice: ArchitectureChoice = 
     apiBalancer: processes.has(apiLoadBalancer) ? processes.withMachine(apiLoadBalancer) : undefined,
     isEtcdExternal: named('etcd').length > 0,
     balancer: balancerOf(picture, processes.withMachine(hasCloud ? 'cloud' : 'router')),
-    waiting: choice.hidesNext === true ? [] : podsToShow(podsOn(picture, ''), faults, choice),
+    waiting: podsToShow(podsOn(picture, ''), faults, choice),
     links: faults.flatMap(({ fault, machines: ends, title }) =>
       ends.length === 2 && !ends.some((end) => hubs.includes(end))
         ? [{ machines: ends, title, isCut: LINK_FAULTS[fault] === 'cut' }]
         : [],
     ),
     outsideFaults: faults.filter((fault) => fault.pod === undefined && !hasPlace(fault)),
-    countdowns: choice.hidesNext === true ? [] : (picture.due ?? []),
+    countdowns: picture.due ?? [],
     looks: new Map(picture.loops.map((loop) => [loopObject(loop), ownLook(loop)])),
     construction,
   };

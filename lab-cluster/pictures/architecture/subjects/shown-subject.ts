@@ -13,7 +13,7 @@ import type { SubjectPainter } from './subject-painter.ts';
 import type { MapSubject } from './subject-types.ts';
 
 /** Outside a replay, the subject can be the cluster's construction. */
-type AnySubject = MapSubject | Construction;
+export type AnySubject = MapSubject | Construction;
 
 const PAINTERS: { readonly [Subject in AnySubject as Subject['kind']]: SubjectPainter<Subject> } = {
   rollout: rolloutPainter,
