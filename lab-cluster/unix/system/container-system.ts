@@ -371,7 +371,11 @@ export class ContainerSystem implements System, ProcessHost {
   /** Kubelets set `memory.oom.group`, so Linux kills all processes of a container that needs too much. */
   memoryChanged(): void {
     const { usedBytes, limitBytes } = this.memory;
-    if (usedBytes <= limitBytes || this.#own.size === 0) return;
+    if (usedBytes > limitBytes) this.killForMemory();
+  }
+
+  protected killForMemory(): void {
+    if (this.#own.size === 0) return;
     this.#options.onOutOfMemory?.();
     for (const process of [...this.#own]) process.signal('KILL', true);
   }

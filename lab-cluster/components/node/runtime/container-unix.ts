@@ -57,6 +57,8 @@ import { imageGapNotes, withListingNote } from './image-gaps.ts';
 import { expectMountedFiles } from './image-volumes.ts';
 import { type ContainerIsolation, containerIsolation } from './isolation/container-isolation.ts';
 import { kernelSettingsOf } from './isolation/kernel-settings.ts';
+import { exceedsLimit } from './image-program.ts';
+import { isImageServer } from './server-memory.ts';
 import { MainStreams } from './main-streams.ts';
 import { finalCommands, namedCommands } from './named-commands.ts';
 import { podSharedMemory } from './pod-processes.ts';
@@ -153,6 +155,7 @@ export class ContainerUnix extends ContainerSystem {
   #seen: WeakSet<FileChange> | undefined;
   #busyUs: WeakMap<Context, number> | undefined;
   #isOutOfMemory = false;
+  #isServerCounted: boolean;
   /** Computed when a process first looks. */
   #isolation: ContainerIsolation | undefined;
   /** The image's own program, until its workers have begun. */
@@ -192,6 +195,7 @@ export class ContainerUnix extends ContainerSystem {
       ...(config.memoryLimitBytes === undefined ? {} : { memoryLimitBytes: config.memoryLimitBytes }),
     });
     this.options = options;
+    this.#isServerCounted = options.serverMemoryBytes > 0;
     this.openedAtUs = sim.clock.nowUs;
     this.confinement = confinementOf(sim.machine, config);
     this.streams = new MainStreams(this, log, config);
@@ -283,6 +287,7 @@ export class ContainerUnix extends ContainerSystem {
   onListen(listener: Listener): void {
     const { sim, id, sandbox, run } = this.options;
     if (run === undefined || listener.divert !== undefined) return;
+    this.#countServer(listener);
     recordSocket(
       run,
       sim,
@@ -294,6 +299,22 @@ export class ContainerUnix extends ContainerSystem {
       if (fault !== undefined) sim.spawn(serveWithFault(connection, fault));
       return fault !== undefined;
     };
+  }
+
+  /**
+   * Adds the memory of the image's server if a script or a user has started it. Simplified: it counts from its first
+   * port until the container ends.
+   */
+  #countServer({ pid = 0 }: Listener): void {
+    const { image } = this.options;
+    const command = toText(this.pids.get(pid)?.argv[0] ?? '');
+    if (this.#isServerCounted || !isImageServer(image, command)) return;
+    this.#isServerCounted = true;
+    this.serverMemoryBytes += image.memoryBytes;
+    this.#recordMemory();
+    const { usedBytes, limitBytes } = this.memory;
+    // The server is still opening its port, so the kill must wait for the end of this step.
+    if (usedBytes > limitBytes || exceedsLimit(image, limitBytes)) this.after(0, () => this.killForMemory());
   }
 
   override memoryChanged(): void {

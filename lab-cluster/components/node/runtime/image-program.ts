@@ -17,7 +17,7 @@ export function imageProgram(image: ImageDefinition, config: ContainerConfig, op
   const texts = textsOf(image, config.image);
   const hasOwnFiles = !isConfigured(image, config, options);
   const prints = hasOwnFiles ? texts.printsWhen[ownState(config)] : texts.prints;
-  if (config.memoryLimitBytes !== undefined && image.memoryBytes >= config.memoryLimitBytes)
+  if (exceedsLimit(image, config.memoryLimitBytes))
     return { ...exitingProgram({ afterMs: image.startMs, code: 137 }, prints), exitReason: 'OOMKilled' };
   const message = writeError(image, config);
   if (message !== undefined) return exitingProgram({ afterMs: image.startMs / 2, code: 1, message }, prints);
@@ -41,6 +41,11 @@ export function imageProgram(image: ImageDefinition, config: ContainerConfig, op
   let server = texts.servers.get(prints);
   if (server === undefined) texts.servers.set(prints, (server = servingProgram(image, texts, image.ports, prints)));
   return server;
+}
+
+/** The image's own program is killed as soon as it starts, because it needs more than the container may use. */
+export function exceedsLimit({ memoryBytes }: ImageDefinition, limitBytes: number | undefined): boolean {
+  return limitBytes !== undefined && memoryBytes >= limitBytes;
 }
 
 function servingProgram(

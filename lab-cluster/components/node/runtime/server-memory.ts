@@ -1,5 +1,7 @@
 // How much memory the server of an image uses, as its image file says.
+import type { ImageDefinition } from '../images/image-definition.ts';
 import type { ContainerRecord } from './container-table.ts';
+import { isShell } from './entry-point.ts';
 import { SERVER_ENTRY } from './image-files.ts';
 
 /** Simplified: what a server uses whose image file names no memory. */
@@ -7,7 +9,10 @@ const UNKNOWN_SERVER_BYTES = 12 * 1024 * 1024;
 /** Such a server fits into any limit. */
 const LIMIT_SHARE = 0.6;
 
-/** The memory of the image's own server, and of a leak. Other processes say themselves what they use. */
+/**
+ * The memory of the image's own server, and of a leak. Other processes say themselves what they use. If a script starts
+ * the server, the container's system adds it then.
+ */
 export function serverMemoryBytes(container: ContainerRecord): number {
   return usualBytes(container) + (container.leakedBytes ?? 0);
 }
@@ -17,9 +22,17 @@ export function isMemoryGuessed(container: ContainerRecord): boolean {
   return container.definition.memoryBytes === 0 && usualBytes(container) > 0;
 }
 
-/** Simplified: if a script starts the image's server, only the script's memory counts. */
+/** A script has started the image's server, and its image file does not say how much that uses. */
 export function isServerUncounted(container: ContainerRecord): boolean {
-  return container.definition.server !== undefined && usualBytes(container) === 0;
+  const { server, memoryBytes } = container.definition;
+  return server !== undefined && memoryBytes === 0 && usualBytes(container) === 0;
+}
+
+/** Whether a process with this command line runs the server that the image file describes. */
+export function isImageServer({ server, ports, executables }: ImageDefinition, command: string): boolean {
+  const nameOf = (path: string): string => path.replace(/^.*\//, '');
+  const own = [...executables, ...(server?.slice(0, 1) ?? [])].map(nameOf).filter((name) => !isShell(name));
+  return (server ?? ports) !== undefined && own.includes(nameOf(command));
 }
 
 function usualBytes({ isProcess, argv, definition, config }: ContainerRecord): number {

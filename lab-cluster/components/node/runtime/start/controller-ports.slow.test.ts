@@ -16,6 +16,7 @@ function triedProbe(image: string, port: number, more: object = {}): Promise<Try
 
 test.each([
   ['its default health port', 9403, { image: 'quay.io/jetstack/cert-manager-controller:v1.18.0' }],
+  ['the port that Argo CD probes without declaring it', 9001, { image: 'quay.io/argoproj/argocd:v3.1.0' }],
   ['a declared port', 7000, {}],
   ['a port that its options name', 9999, { args: ['--listen-addr=:9999'] }],
 ])('a controller answers probes on %s', async (_, port, more) => {
@@ -33,10 +34,14 @@ test('a probe does not open a port of a controller', async () => {
 });
 
 test.each([
-  ['its image file lists no health ports', 'quay.io/argoproj/argocd:v3.1.0', {}],
-  ['a configuration file may name the port', SEALED_SECRETS, { args: ['--config=/etc/controller.yaml'] }],
-])('a probed port is recorded as a guess if %s', async (_, image, more) => {
-  const report = await triedProbe(image, 9999, { ...TWO_PORTS, ...more });
-  expect(report).toMatchObject({ title: 'The wiring holds', workloads: [{ result: 'assumed' }] });
-  expect(report.assumptions.map(({ text }) => text).join()).toContain('assumes that it listens on port 9999');
+  ['its image file lists no health ports', 'kindest/local-path-provisioner:v20250214', 9999, {}],
+  ['it declares no port at all', 'kindest/local-path-provisioner:v20250214', 9440, { ports: [] }],
+  ['a configuration file may name the port', SEALED_SECRETS, 9999, { args: ['--config=/etc/controller.yaml'] }],
+])('a probe of a controller is an open question if %s', async (_, image, port, more) => {
+  const report = await triedProbe(image, port, { ...TWO_PORTS, ...more });
+  expect(report.outcome).toBe('not-judged');
+  expect(report.questions).toMatchObject([
+    { text: expect.stringContaining(`port ${port}, but nothing in the files says that ${image} listens there`) },
+  ]);
+  expect(report.assumptions.map(({ text }) => text).join()).toContain(`assumes that it listens on port ${port}`);
 });

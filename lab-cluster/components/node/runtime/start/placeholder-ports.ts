@@ -61,6 +61,7 @@ export function confirmedProbePorts({ healthPorts = [] }: ImageDefinition, confi
 /**
  * The probed ports of a controller that nothing confirms, and nothing rules out: its image file doesn't list its health
  * ports, or a setting that kubelab doesn't read may move them. Simplified: they are open, and recorded as a guess.
+ * Unless the files mention such a port, a warning turns it into an open question.
  */
 export function guessedProbePorts(image: ImageDefinition, config: ContainerConfig): readonly number[] {
   const { probedPorts = [], command, args } = config;

@@ -67,6 +67,10 @@ const causes = defineWording({
   declaredPort: ({ port, value }: { port: number; value: number }) => ({
     because: `the probe checks port ${port}, but the container declares only port ${value}`,
   }),
+  unknownControllerPort: ({ port, container }: { port: number; container: Container }) => ({
+    because: `the probe checks port ${port}, but nothing in the files says that ${container.image} listens there`,
+    repair: safe(`Correct the port, or declare port ${port} in the container`),
+  }),
   notHttp: ({ name, port, path }: { name: string; port: number; path: Path }) => {
     const edits = [
       { op: 'remove', path } as const,
@@ -140,6 +144,14 @@ export const probeTarget = defineRule<Finding>(
           because,
           ...causes.otherPort({ port, outcome, value, path }),
         };
+      } else if (isUnknownControllerPort(port, container, workload, around) && !isMentioned()) {
+        yield {
+          name: 'probe-misses-container',
+          outcome: 'may-fail',
+          ...effect,
+          path: [...path, 'port'],
+          ...causes.unknownControllerPort({ port, container }),
+        };
       } else if (field === 'httpGet') {
         const wrong = wrongProtocol(port, action, container, path, around);
         if (wrong !== undefined) yield { name: 'probe-wrong-protocol', ...effect, path, ...wrong };
@@ -187,6 +199,29 @@ function portOfDockerfile(
   return { outcome: 'may-fail', ...causes.portOfDockerfile({ port, dockerfile, value }), value };
 }
 
+/** Whether a container of the pod declares the port, or its image is known to open it. */
+function isServedInPod(port: number, { containers }: Workload, around: Surroundings): boolean {
+  return containers.some(({ container, role }) => {
+    if (role === 'init') return false;
+    const { definition, traits } = imageOf(container, around);
+    const declared = container.ports?.map(({ containerPort }) => containerPort);
+    return [declared, traits?.project?.ports, definition?.ports, definition?.healthPorts].some((ports) =>
+      ports?.includes(port),
+    );
+  });
+}
+
+/** kubelab doesn't read all the settings of a controller, so a run can neither confirm nor rule out such a port. */
+function isUnknownControllerPort(
+  port: number,
+  container: Container,
+  workload: Workload,
+  around: Surroundings,
+): boolean {
+  const { definition } = imageOf(container, around);
+  return (definition?.component ?? definition?.operator) !== undefined && !isServedInPod(port, workload, around);
+}
+
 /** The port that the probe should probably ask, unless something shows that `port` is open. */
 function otherPort(
   port: number,
@@ -198,12 +233,7 @@ function otherPort(
   const others = containers
     .filter((one) => one.container !== container && one.role !== 'init')
     .map((one) => one.container);
-  const isServedBy = (one: Container): boolean =>
-    one.ports?.some(({ containerPort }) => containerPort === port) === true ||
-    imageOf(one, around).traits?.project?.ports.includes(port) === true ||
-    imageOf(one, around).definition?.ports?.includes(port) === true ||
-    imageOf(one, around).definition?.healthPorts?.includes(port) === true;
-  if (isServedBy(container) || others.some(isServedBy)) return undefined;
+  if (isServedInPod(port, workload, around)) return undefined;
   const [fixed] = fixedPortsOf(container, around) ?? [];
   if (fixed !== undefined && others.length === 0)
     return { outcome: 'fails', ...causes.portOfImage({ port, container, fixed }), value: fixed };
