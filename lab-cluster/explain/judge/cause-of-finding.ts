@@ -29,6 +29,7 @@ export function causeOfFinding(facts: Facts, asked: KubeObject, source: WhySourc
     evidence: symptom === undefined ? [] : shownLines(symptom, subject, source),
     checked: checkedFields(facts, subject, source),
     mistake: mistake && mistakeIdentityOf(mistake),
+    ...(facts.effect && { effect: facts.effect }),
     ...(facts.disagreement && { disagreement: facts.disagreement }),
     behind: behind && causeOfFinding(behind, asked, source),
   };

@@ -1,4 +1,5 @@
 // The cause of an object's state as plain data. Code decides from this, and only shows the sentences of an answer.
+import type { StartProblem } from '../../components/node/images/conditions/condition-types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { ObservedName } from '../../base/causes/catalogue.ts';
@@ -24,6 +25,8 @@ export interface Cause {
    * mistake.
    */
   readonly disagreement?: Disagreement | undefined;
+  /** What a start condition of the image does to the program. */
+  readonly effect?: StartProblem['effect'] | undefined;
   /** What is wrong with the Service that the program calls. */
   readonly behind?: Cause | undefined;
 }

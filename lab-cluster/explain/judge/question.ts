@@ -18,7 +18,7 @@ import type { AssumptionName, Mistake, Outcome } from '../../manifests/applicati
 import type { Phrase } from '../../pictures/flow-terms.ts';
 import type { ManifestPlace } from '../../pictures/inside/box-types.ts';
 import type { RequestCause } from '../../pictures/request/cause-types.ts';
-import type { Disagreement } from './cause.ts';
+import type { Cause, Disagreement } from './cause.ts';
 import type { Advised, Clause, Diagnosed, Words } from './diagnosis.ts';
 
 /** These become the `Cause` of the answer. An object that passes on the finding of another one keeps them. */
@@ -35,6 +35,7 @@ export interface Facts {
   readonly field?: Path;
   readonly mistake?: Mistake | undefined;
   readonly disagreement?: Disagreement | undefined;
+  readonly effect?: Cause['effect'];
   /** The other fields that the rule has compared. */
   readonly cited?: readonly ManifestPlace[] | undefined;
   /** The failed request in which it showed. */

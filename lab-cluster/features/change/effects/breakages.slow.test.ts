@@ -233,7 +233,7 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     app() +
       service().replace('app: api', '«app: api|cnpg.io/cluster: db»') +
       manifest('postgresql.cnpg.io/v1 Cluster', 'db', 'spec: {instances: 1}'),
-    'may-fail selector-matches-nothing api',
+    'may-fail worse-answer api',
   ],
   ['a mount gets a subPath', storing({ mount: 'mountPath: /data, «|subPath: a»' }), 'may-fail starts-empty data'],
   ['a mount moves', storing({ mount: 'mountPath: /«data|srv»' }), 'may-fail starts-empty api'],

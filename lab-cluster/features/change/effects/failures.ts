@@ -62,7 +62,7 @@ export function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind
       : full;
   const text = deleted ? `${titleOf(object)} needs ${titleOf(deleted)}, which this change deletes.` : shortened(brief);
   return {
-    reason: mistake?.name ?? 'broken',
+    reason: mistake?.name ?? (why.cause?.effect === 'ignored' ? 'set-at-first-start' : 'broken'),
     object,
     fields: isWritten && nameKey(at.object) === idOf(object) && at.path.length > 0 ? [at.path] : [],
     text: why.outcome === undefined ? text : `${text} ${why.outcome}`,

@@ -1,6 +1,6 @@
 // Tests the harms that follow from the files where the run cannot show them, and the similar changes that do no harm.
 import { expect, test } from 'vitest';
-import { argo, CHART, claim, type Files, flux, jobSpec, manifest, triedChange, web } from '../testing.ts';
+import { argo, CHART, claim, database, type Files, flux, jobSpec, manifest, triedChange, web } from '../testing.ts';
 
 const withFlux = (text: string): Files => ({ ...flux(''), 'app/all.yaml': manifest('v1 Namespace', 'other') + text });
 const withArgo = (text: string): Files => ({ ...argo(), 'app/all.yaml': manifest('v1 Namespace', 'other') + text });
@@ -213,4 +213,26 @@ test('does not pass the deletion of a custom resource', async () => {
   expect((await triedChange(withFlux(store('postgresql.cnpg.io/v1 Cluster')), withFlux(''))).outcome).toBe(
     'not-judged',
   );
+});
+
+test.each(['POSTGRES_PASSWORD', 'POSTGRES_USER'])('the run shows that a database ignores a new %s', async (name) => {
+  const text = database({ password: 'value: example}, {name: POSTGRES_USER, value: example' });
+  const sides = edit(helm, text, `${name}, value: example`, `${name}, value: other`);
+  const { lines } = await triedChange(...sides);
+  expect(lines.filter((line) => line.startsWith('!'))).toEqual(['!fails-now set-at-first-start db']);
+  expect((await triedChange(...sides, { accepted: ['set-at-first-start'] })).outcome).toBe('passed');
+});
+
+const WORKER = web({ container: 'envFrom: [{configMapRef: {name: settings}}]' }).replace(/---\napiVersion: v1.*/s, '');
+
+test("a remote base doesn't excuse the deletion of a ConfigMap that a pod needs", async () => {
+  const remote = { ...flux(), 'app/kustomization.yaml': 'resources: [all.yaml, "https://example.com/base.yaml"]' };
+  const { lines } = await triedChange({ ...remote, 'app/all.yaml': SETTINGS + WORKER }, { 'app/all.yaml': WORKER });
+  expect(lines).toContain('!fails-at-restart missing-config-map web');
+});
+
+test('a change fails if it deletes the Namespace of objects that the files still have', async () => {
+  const inOther = web({ metadata: 'namespace: other' }).replace(/---\napiVersion: v1.*/s, '');
+  const { lines } = await triedChange(withFlux(inOther), { 'app/all.yaml': inOther });
+  expect(lines).toContain('!fails-now still-in-files other');
 });

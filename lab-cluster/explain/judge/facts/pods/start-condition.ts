@@ -71,6 +71,7 @@ function findingOf(pod: Pod, source: WhySource, effects?: readonly StartProblem[
       ...imageCauses.conditionHolds({ problem: shownProblem(problem, pod, source), status, lines }),
       subject: pod,
       container: name,
+      effect,
       field: path === undefined || container === undefined ? [] : mountFieldOf([path], container),
     };
   }

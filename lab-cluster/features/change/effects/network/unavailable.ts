@@ -8,7 +8,6 @@ import { itemsAt } from '../../../../manifests/project/release.ts';
 import { isDown } from '../../../../explain/judge/settled/workload-state.ts';
 import { workloadCounts } from '../../../../explain/view-model/workload-counts.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
-import { mayMakeObjects } from '../../watch/custom-kinds.ts';
 import { isPrunedInRace, type ObjectChange } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { storeKeyOf } from '../../../runner/waiting.ts';
@@ -16,8 +15,6 @@ import { idOf, isWell, survivesIn } from '../../watch/snapshot.ts';
 import { titlesOf } from '../../watch/words.ts';
 import { NO_ADVICE, safe } from '../../../../base/text/repair-harm.ts';
 import { nameKey, objectNameOf, titleOf } from '../../../../manifests/application/object-names.ts';
-
-const HIDES_PODS = /^(?:remote|dependency|plugin|template)/;
 
 export function downtime(observed: Observed): readonly Finding[] {
   const gaps = gapsIn(observed);
@@ -87,22 +84,10 @@ function gapOf(
         text: `${titleOf(object)} has no pods any more, because they are scaled to zero.`,
       },
     ];
-  // A gap without an end is a failure, which the judge explains.
-  if (!isWell(now)) return [];
-  if (
-    after.model.around.selected(object.metadata.namespace, { matchLabels: (object as Service).spec.selector ?? {} })
-      .length === 0
-  ) {
-    const isWhole = observed.projects.next.applications.every(
-      ({ leftOut }) => !leftOut.some(({ type }) => HIDES_PODS.test(type)),
-    );
-    const fails = isWhole && !observed.next.release.objects.some(mayMakeObjects);
-    const text = `${titleOf(object)} loses all its endpoints${fails ? '' : ', unless an operator or a remote chart makes its pods'}: its selector matches no pod of the files.`;
-    const [kind, subjects] = [fails ? 'fails-now' : 'may-fail', [objectNameOf(object)]] as const;
-    return [
-      { ...finding, kind, subjects, reason: 'selector-matches-nothing', fields: [['spec', 'selector']], text, fails },
-    ];
-  }
+  // A gap without an end is a failure or a question, which the run of the new version has found.
+  const { namespace } = object.metadata;
+  const selected = after.model.around.selected(namespace, { matchLabels: (object as Service).spec.selector ?? {} });
+  if (!isWell(now) || selected.length === 0) return [];
   const start = `${titleOf(object)} has no ready pod for a while`;
   const fails = !behind.every(pausesInEveryUpdate);
   const gone = [old, ...behind].filter((each) => !survivesIn(after, each));
