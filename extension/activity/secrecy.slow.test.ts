@@ -1,9 +1,12 @@
 // Goes through every command, to see which of them a drill, an open question and a mock exam refuse. Also tests the
 // parts of the window that they hide.
 import { expect, test, vi } from 'vitest';
+import { showRequest } from '../commands/apply/show-request.ts';
 import type { RegisteredCommand } from '../commands/command.ts';
 import { configMapText } from '../test/manifests.ts';
+import { smallCourse } from '../test/small-course.ts';
 import { messagesToPage, stateInPage } from '../test/stand-in/cluster-page.ts';
+import { presses } from '../test/stand-in/lesson-page.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import { hides } from '../test/stand-in/secrets.ts';
 import type { User } from '../test/stand-in/user.ts';
@@ -97,4 +100,16 @@ test('neither a question nor a drill opens the view for a box', () =>
       opened.push(messagesToPage(user).some(({ type }) => type === 'showBox'));
     }
     expect(opened).toEqual([false, false, true]);
+  }));
+
+test("a drill doesn't replay the user's first Apply", () =>
+  withUser({ course: smallCourse, hasCluster: false }, async (user) => {
+    const id = 'drills/repair';
+    await user.runs('openLesson', id);
+    await presses(user, { type: 'start', id, task: 0 }, 1);
+    expect(stateInPage(user).lesson?.hidesCauses).toBe(true);
+    await user.has(configMapText('other'));
+    await user.does('shows the request', () => showRequest(user.app));
+    const shown = messagesToPage(user).filter((message) => message.type === 'showEpisode');
+    expect(shown.map(({ isFirst }) => isFirst)).toEqual([undefined]);
   }));
