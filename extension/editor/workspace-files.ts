@@ -1,7 +1,7 @@
 // Sends the YAML files of the workspace to the manifest worker, so that it can find the objects in them. Files are read
 // at the first question that needs them, and again after they change.
 import { host } from '#host';
-import { shownText } from '../../lab-cluster/base/text/file-text.ts';
+import { sourceText } from '../../lab-cluster/base/text/file-text.ts';
 import { maxCheckedCharacters } from '../../lab-cluster/clients/kubectl/yaml-text.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { throttle } from '../lab/throttle.ts';
@@ -165,7 +165,10 @@ async function manifestText(uri: vscode.Uri): Promise<string | null> {
   return text !== null && mayHaveObjects(uri.path, text) ? text : null;
 }
 
-/** The text in the editor, otherwise on disk. Null for a file that is gone or too large. */
+/**
+ * The text in the editor, otherwise on disk. Null for a file that is gone or too large. Invalid bytes stay, so that no
+ * rename edits a file that the editor would damage by saving it.
+ */
 export async function presentText(uri: vscode.Uri): Promise<string | null> {
   try {
     const { size } = await vscode.workspace.fs.stat(uri);
@@ -173,7 +176,7 @@ export async function presentText(uri: vscode.Uri): Promise<string | null> {
     const open = vscode.workspace.textDocuments.find(
       (document) => document.isDirty && document.uri.toString() === uri.toString(),
     );
-    return open?.getText() ?? shownText(await vscode.workspace.fs.readFile(uri));
+    return open?.getText() ?? sourceText(await vscode.workspace.fs.readFile(uri));
   } catch {
     return null;
   }

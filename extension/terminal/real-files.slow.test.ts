@@ -213,6 +213,17 @@ test('undoes one command after the other in a new window, without the trash', as
   expect((await folder.undo()).problems).toEqual(['There are no changes to real files to undo.']);
 });
 
+test('a record with invalid bytes does not block the undo of earlier commands', async () => {
+  const folder = folderWith({ a: 'first' });
+  await folder.change({ path: 'a', before: 'first', entry: 'changed' });
+  await folder.change(created('b'));
+  const newest = readdirSync(path.join(folder.home, 'undo')).toSorted().at(-1) ?? '';
+  writeFileSync(path.join(folder.home, 'undo', newest), Uint8Array.of(0x7b, 0xe9));
+  await expect(folder.undo()).rejects.toThrow('damaged');
+  await folder.undo();
+  expect(readFileSync(folder.at('a'), 'utf8')).toBe('first');
+});
+
 test('an undo that cannot restore a moved file leaves it at its new place', async () => {
   const folder = folderWith({ 'old/a': 'mine' });
   await folder.change(removed('old/a', 'mine'), removed('old', true), created('a', 'mine'));

@@ -1,4 +1,5 @@
 // Tests references, Rename, the outline, Edit Secret as Text, Save as Manifest and Run CronJob Now in a window.
+import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type * as api from 'vscode';
 import { encodeBase64 } from '../../../lab-cluster/base/text/base64.ts';
@@ -45,6 +46,15 @@ test('a rename reaches closed and git-ignored files of the application, and none
     expect(user.editor.document.getText(user.editor.selection)).toBe('login');
   });
 });
+
+test('a rename leaves a closed file in Windows-1252 alone, and names its line', () =>
+  withUser({ hasCluster: false, files: { 'web.yaml': reader + `---\n${secretText('  a: eA==\n')}` } }, async (user) => {
+    writeFileSync(user.uri('old.yaml').fsPath, `# caf\xe9\n${reader.replaceAll('web', 'old')}`, 'latin1');
+    await user.opens('web.yaml');
+    const edit = await ask<WorkspaceEdit>(user, 'provideRenameEdits', user.rangeOf('login').start, 'account');
+    expect([...(edit?.edits.keys() ?? [])]).toEqual([String(user.uri('web.yaml'))]);
+    expect(user.transcript).toContain('Check old.yaml:19.');
+  }));
 
 test('the outline has each object of the file', () =>
   withUser(
