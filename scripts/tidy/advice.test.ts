@@ -23,6 +23,7 @@ const EXCEPTIONS: readonly (readonly [files: RegExp, verbs: string | undefined, 
     undefined,
     'They say what a button or a controller does.',
   ],
+  [/^lab-cluster\/manifests\/fields\/rows\//, undefined, 'Their imperatives are what a manifest asks of Kubernetes.'],
   [/^lab-cluster\/base\/text\/immutable-field/, undefined, 'Its table of Advice shares parts of sentences.'],
   [
     /^lab-cluster\/manifests\/(validation|sources|project)\//,

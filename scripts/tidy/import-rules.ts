@@ -164,6 +164,10 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: lab('base/text', 'manifests/validation'),
     packages: ['node:*'],
   },
+  'lab-cluster/manifests/fields': {
+    ours: lab('base', 'api', 'manifests/application', 'manifests/validation', 'clients/kubectl'),
+    packages: ['yaml'],
+  },
   'lab-cluster/manifests/project': {
     ours: lab('base', 'api', 'components/node/images', 'migrations', ...clientSide),
     packages: ['yaml', 'ignore'],

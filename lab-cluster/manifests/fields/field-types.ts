@@ -1,0 +1,77 @@
+// The rows of the table of fields, and what they say about a line of a manifest.
+import type { ObjectName } from '../application/model-types.ts';
+import type { FieldPath, Range } from '../validation/field-ranges.ts';
+import type { Field } from './field.ts';
+import type { Partner } from './partner-types.ts';
+
+/**
+ * A component, by its name in the trace and in the Architecture picture. The exception is `ingress-controller`, which
+ * runs in an ordinary pod.
+ */
+export type Actor =
+  | 'kube-apiserver'
+  | 'kube-scheduler'
+  | 'kubelet'
+  | 'containerd'
+  | 'kube-proxy'
+  | 'coredns'
+  | 'network-agent'
+  | 'csi-controller'
+  | 'ingress-controller'
+  | 'gateway-controller'
+  | 'deployment-controller'
+  | 'replicaset-controller'
+  | 'statefulset-controller'
+  | 'daemon-set-controller'
+  | 'job-controller'
+  | 'cronjob-controller'
+  | 'ttl-after-finished-controller'
+  | 'endpointslice-controller'
+  | 'service-controller'
+  | 'horizontal-pod-autoscaler'
+  | 'disruption-controller'
+  | 'persistent-volume-binder'
+  | 'taint-eviction-controller';
+
+/**
+ * The part of an object's card in the Application picture that shows a field. `line` leads to the objects of the
+ * field's partners. `tag` is the tag that an autoscaler, a budget or a policy puts on a workload. `card` is all of it.
+ */
+export type PicturePart = 'card' | 'name' | 'pods' | 'images' | 'labels' | 'ports' | 'facts' | 'line' | 'tag' | 'none';
+
+/** The note stands beside its line. The card's sentence is read away from the file, so it names what it is about. */
+export type Sentences = readonly [note: string, card: string];
+
+export interface Row {
+  /** `Pod` also serves pod templates, `Job` job templates, and `PersistentVolumeClaim` claim templates. `*` is any. */
+  readonly kinds: readonly string[];
+  /** Such as `spec.ports[].port`. `*` stands for any key of a map, and `{a,b}` for either of two fields. */
+  readonly pattern: string;
+  /** In the order in which they act. Empty if the field is only for people or for other tools. */
+  readonly actors: readonly Actor[];
+  readonly part: PicturePart;
+  /** Undefined if there is nothing to say about this value. */
+  readonly sentences: (field: Field) => Sentences | undefined;
+  /** An empty string usually means the same as no value, so most rows never see one. */
+  readonly explainsEmpty?: true;
+}
+
+/** Its range reaches from the key to the end of the value, or to the end of the line. */
+export interface ExplainedField extends Range {
+  /** Counted from 1. */
+  readonly line: number;
+  readonly object: ObjectName;
+  readonly path: FieldPath;
+  readonly note: string;
+  readonly card: string;
+  readonly partners: readonly Partner[];
+  readonly actors: readonly Actor[];
+  readonly part: PicturePart;
+}
+
+export interface LineNote {
+  /** Counted from 1. */
+  readonly line: number;
+  /** One line of plain text. In flow style, it has the notes of all fields on the line. */
+  readonly note: string;
+}
