@@ -25,7 +25,9 @@ test('the help fits one screen and lists every command, which has a help of its 
   const lines = help.command === 'help' ? help.usage.split('\n') : [];
   expect(lines.length).toBeLessThanOrEqual(30);
   expect(lines.filter((line) => line.length >= 80)).toEqual([]);
-  expect(lines.flatMap((line) => /^ {2}(\S+)/.exec(line)?.[1] ?? []).sort()).toEqual(Object.keys(USAGE).sort());
+  expect(lines.flatMap((line) => /^ {2}(\S+)/.exec(line)?.[1]?.split('|') ?? []).sort()).toEqual(
+    Object.keys(USAGE).sort(),
+  );
   for (const [name, usage] of Object.entries(USAGE))
     expect([parseArguments([name, '--help']), parseArguments(['help', name])]).toMatchObject([{ usage }, { usage }]);
 });

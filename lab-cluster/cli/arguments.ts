@@ -6,6 +6,7 @@ import { CONFIG_FILE } from '../manifests/project/project-root.ts';
 import { diskFiles } from '../manifests/sources/disk-files.node.ts';
 import { type ClusterCommand, isClusterCommand, parseClusterCommand } from '../features/cluster-commands/arguments.ts';
 import { type ConfirmArguments, parseConfirm } from '../features/cluster-commands/confirm.ts';
+import { type ExplainArguments, parseExplain } from '../features/cluster-commands/explain.ts';
 import { parseWhatIf, type WhatIfArguments } from '../features/cluster-commands/what-if.ts';
 import {
   type CommandLine,
@@ -152,6 +153,7 @@ export type Arguments =
   | ClusterCommand
   | WhatIfArguments
   | ConfirmArguments
+  | ExplainArguments
   | CourseArguments
   | SessionArguments
   | { readonly command: 'help'; readonly usage: string }
@@ -273,6 +275,7 @@ type Parsed =
   | ClusterCommand
   | WhatIfArguments
   | ConfirmArguments
+  | ExplainArguments
   | CourseArguments
   | SessionArguments
   | string;
@@ -337,6 +340,10 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   if (command === 'confirm') {
     const parsed = parseConfirm(rest);
     return typeof parsed === 'string' ? parsed : { ...parsed, folder: expandPath(parsed.folder) };
+  }
+  if (command === 'explain') {
+    const parsed = parseExplain(rest);
+    return typeof parsed === 'string' ? parsed : { ...parsed, file: expandPath(parsed.file) };
   }
   const line = readCommandLine(rest, VALUE_FLAGS[command], SWITCHES[command]);
   if (typeof line === 'string') return line;

@@ -7,6 +7,7 @@ import { confirm } from './confirm.ts';
 import { draw } from './draw.ts';
 import { envtest } from './envtest/envtest.ts';
 import { runSnapshotCommand } from './etcd-snapshot.ts';
+import { explain } from './explain.ts';
 import { hasHandIns } from './class/class-files.ts';
 import { gradeClass } from './class/grade-class.ts';
 import { answerOrders } from './class/grader-thread.ts';
@@ -55,6 +56,8 @@ async function runOtherCommand(args: OtherArguments, output: Output, signals?: S
       return showManual(args.query, output);
     case 'draw':
       return draw(args, output);
+    case 'explain':
+      return explain(args, output);
     case 'try':
       return runTry(args, output);
     case 'confirm':

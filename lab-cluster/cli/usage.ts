@@ -7,6 +7,7 @@ import { WHAT_IF_USAGE } from '../features/cluster-commands/what-if-usage.ts';
 import { CLUSTER_USAGE } from '../features/cluster-commands/usage.ts';
 import { BASE_RELEASE, DEFAULT_POD_LIMIT, DEFAULT_PRESET, MAX_POD_LIMIT, NEWEST_RELEASE, presets } from '../index.ts';
 import { CONFIRM_USAGE } from '../features/cluster-commands/confirm.ts';
+import { EXPLAIN_USAGE } from '../features/cluster-commands/explain.ts';
 import { TRY_USAGE } from '../features/cluster-commands/try-usage.ts';
 import { AS_IN_CONFIG, RELEASE_SYNOPSIS, releaseUsage } from '../features/cluster-commands/release-arguments.ts';
 
@@ -20,6 +21,7 @@ export const OVERVIEW = `kubelab simulates Kubernetes ${BASE_RELEASE.minor} to $
   test FILE…           once it works: find downtime in rollouts and failures
   confirm NEED…        answer a question of try: your cluster has that object
   draw FILE…           draw the application and its broken links as SVG
+  explain FILE         print it with a plain note on each line that matters
 Run a cluster:
   serve                serve it to kubectl, helm, other clients and a browser
   shell [SCRIPT]       open its simulated terminal, or run a script there
@@ -35,8 +37,7 @@ Work with the cluster of "kubelab serve":
   fault ACTION         inject a fault, see its effect, and repair it
   machine NODE ACTION  switch a machine off or on, unplug it or fill its disk
   component NAME …     stop or start a component, such as kube-scheduler
-  worker …             add or remove a worker node
-  control-plane …      add or remove a control-plane node
+  worker|control-plane add or remove a node of that kind
   save FILE            save the cluster and its history as a session file
 Teach:
   lesson check FOLDER  try a lesson that you have written
@@ -335,6 +336,7 @@ export const USAGE = {
   check: CHECK_USAGE,
   test: TEST_USAGE,
   draw: DRAW_USAGE,
+  explain: EXPLAIN_USAGE,
   grade: GRADE_USAGE,
   lesson: LESSON_USAGE,
   page: PAGE_USAGE,

@@ -64,6 +64,13 @@ export const lazyBundles = [
     ownModules: /^lab-cluster\/(manifests\/project\/(?!.*\bload-)|base\/text\/glob)|^ignore$/,
   }),
   lazyBundle({
+    what: 'The table of fields',
+    entry: 'lab-cluster/manifests/fields/fields.ts',
+    file: 'api/fields.cjs',
+    loaders: [{ source: 'lab-cluster/manifests/fields/load-fields.ts', load: 'loadFields', exported: 'fields' }],
+    ownModules: /^lab-cluster\/manifests\/fields\//,
+  }),
+  lazyBundle({
     what: 'The schemas of common custom kinds',
     entry: 'lab-cluster/api/known/known-kinds.ts',
     file: 'api/known-kinds.cjs',

@@ -5,11 +5,12 @@ import type { Flow } from '../../pictures/flow-types.ts';
 import type { ClusterCommand, PacketArguments } from './arguments.ts';
 
 /** The commands of the terminal that work on the user's files. */
-export type FileCommand = 'confirm' | 'test' | 'try' | 'what-if';
+export type FileCommand = 'confirm' | 'explain' | 'test' | 'try' | 'what-if';
 type CommandName = ClusterCommand['command'] | FileCommand;
 
 /** A drill or an exam refuses what exists to show causes. The other commands get their answers without them. */
 const REVEALS_CAUSES: Readonly<Record<CommandName, 'always' | 'in its picture' | 'never'>> = {
+  explain: 'always',
   flow: 'always',
   test: 'always',
   try: 'always',

@@ -43,6 +43,8 @@ import { runRehearsal } from './rehearsal.ts';
 import { UNDO_FILES, undoFiles } from './undo-files.ts';
 import { CONFIRM_USAGE } from '../../cluster-commands/confirm.ts';
 import { confirmInShell } from './confirm.ts';
+import { EXPLAIN_USAGE } from '../../cluster-commands/explain.ts';
+import { explainInShell } from './explain.ts';
 import { tryInShell } from './try.ts';
 import { TRY_USAGE } from '../../cluster-commands/try-usage.ts';
 import { WHAT_IF_USAGE } from '../../cluster-commands/what-if-usage.ts';
@@ -65,6 +67,7 @@ const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the sim
   kubelab fault ACTION               breaks a part of the cluster, says what will happen and what did, and repairs it
   kubelab control-plane add|remove   adds or removes a control-plane node, with the preset stacked or external
   kubelab worker add|remove          adds or removes a worker
+  kubelab explain FILE               prints a manifest with a plain note on each line that matters
   kubelab try [FOLDER]               runs a folder in a cluster of its own, and says what a real cluster needs
   kubelab test FILE…                 rehearses a rollout, a drain and failures, in clusters of its own
   kubelab confirm NEED…              answers a question of try or test: your cluster has that object
@@ -75,6 +78,7 @@ const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the sim
 
 const FILE_COMMANDS: Readonly<Record<FileCommand, string>> = {
   confirm: CONFIRM_USAGE,
+  explain: EXPLAIN_USAGE,
   test: TEST_USAGE,
   try: TRY_USAGE,
   'what-if': WHAT_IF_USAGE,
@@ -107,6 +111,7 @@ export function createKubelab(link: ComputerLink): Tool {
       try {
         if (name === 'try') return yield* tryInShell(process, link, rest);
         if (name === 'confirm') return yield* confirmInShell(process, rest);
+        if (name === 'explain') return yield* explainInShell(process, rest);
         if (name === 'what-if')
           return yield* whatIfInShell(process, link, rest, (parsed) => contextNamespace(process, parsed));
         if (name === 'test') return yield* runRehearsal(process, link, rest);

@@ -85,6 +85,12 @@ export class WrittenDocument {
     return this.#asMeant;
   }
 
+  /** The fields in which `asMeant` may differ from the text. */
+  get faultyFields(): readonly FieldPath[] {
+    const { corrected = [], unknown = [] } = this.#reading.meant ?? {};
+    return [...corrected, ...unknown];
+  }
+
   /** The offset of its first error. */
   get errorStart(): number | undefined {
     return this.#reading.problems.find(({ severity }) => severity === 'error')?.start;

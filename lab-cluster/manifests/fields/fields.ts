@@ -1,0 +1,5 @@
+// What the rest of the program uses of the table of fields.
+import { commentedFile } from './commented-file.ts';
+import { ExplainedFiles } from './explained-files.ts';
+
+export const fields = { commentedFile, ExplainedFiles };
