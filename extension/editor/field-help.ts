@@ -6,13 +6,14 @@ import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { collectionPath, storedResources } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { JsonMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import { maxCheckedCharacters } from '../../lab-cluster/clients/kubectl/yaml-text.ts';
+import type { ExplainedField } from '../../lab-cluster/manifests/fields/field-types.ts';
 import type { Definition } from '../../lab-cluster/manifests/validation/assist/definition.ts';
 import type { Offer } from '../../lab-cluster/manifests/validation/assist/offers.ts';
 import type { Range } from '../../lab-cluster/manifests/validation/field-ranges.ts';
 import type { App } from '../app.ts';
 import { readUserImages } from '../lab/user-images.ts';
-import { answerLink } from '../manual/manual-link.ts';
 import { CustomKinds } from './custom-kinds.ts';
+import { hoverParts } from './field-hover.ts';
 import { liveUri } from './live-files.ts';
 import type { Answer, Position } from './manifest-protocol.ts';
 import { yamlDocuments } from './manifests.ts';
@@ -38,13 +39,13 @@ export function createFieldHelp(app: App, files: WorkspaceFiles): vscode.Disposa
     sources.customKinds,
     vscode.languages.registerHoverProvider(yamlDocuments(), {
       async provideHover(document, position) {
-        const help = await ask(sources, document, position, (question) => reader.call('help', question));
-        if (!help) return help;
-        const description = new vscode.MarkdownString(help.markdown);
-        // Below a long description, the link would be out of sight.
-        return new vscode.Hover(
-          help.reading ? [answerLink(help.reading), description] : description,
-          rangeIn(document, help),
+        const [help, field] = await Promise.all([
+          ask(sources, document, position, (question) => reader.call('help', question)),
+          explainedAt(app, document, position),
+        ]);
+        const range = help ?? field;
+        return (
+          range && new vscode.Hover(hoverParts(document, position, field, help ?? undefined), rangeIn(document, range))
         );
       },
     }),
@@ -71,6 +72,17 @@ export function createFieldHelp(app: App, files: WorkspaceFiles): vscode.Disposa
       },
     }),
   );
+}
+
+async function explainedAt(
+  { reader, secrecy }: App,
+  document: vscode.TextDocument,
+  position: vscode.Position,
+): Promise<ExplainedField | undefined> {
+  const at = textAt(document, position);
+  if (at === undefined || needsNoReader(reader, document)) return undefined;
+  const field = await reader.call('explainField', { ...at, file: document.uri.toString() });
+  return secrecy.shown('explanations', field ?? undefined);
 }
 
 /** Undefined for a file that is too large. */

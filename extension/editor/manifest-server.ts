@@ -20,6 +20,7 @@ import { sourceAt } from '../../lab-cluster/manifests/sources/source-of.ts';
 import type { SearchMethods, SourceMethods } from '../sources/source-protocol.ts';
 import { loadSourceServer } from '../sources/worker/load-source-server.ts';
 import { membershipOf, sourcesIn } from '../sources/worker/search.ts';
+import { ExplainedTexts } from './explained-texts.ts';
 import { OpenManifests } from './open-manifests.ts';
 import { loadRefactorServer } from './refactor/load-refactor-server.ts';
 import type { RefactorMethods } from './refactor/refactor-protocol.ts';
@@ -135,6 +136,20 @@ function previewHandlers(
   };
 }
 
+function explainHandlers(texts: ExplainedTexts): Pick<Handlers, 'explainField'> {
+  return {
+    explainField({ file, text, offset }) {
+      const field = texts.of(file, text).fieldAt(file, offset);
+      return field !== undefined && field.start <= offset && offset <= field.end ? field : null;
+    },
+  };
+}
+
+/** An object of the cluster is checked like a patch, but it's whole, so its fields can be explained. */
+function explainedRole(uri: string, disk: WorkerFiles): FileRole {
+  return uri.startsWith(`${liveScheme}:`) ? 'manifest' : roleOfUri(uri, disk);
+}
+
 /** Their code loads with the first of these requests. */
 function refactorHandlers(load: () => Pick<Handlers, keyof RefactorMethods>): Pick<Handlers, keyof RefactorMethods> {
   let loaded: ReturnType<typeof load> | undefined;
@@ -192,6 +207,7 @@ function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarni
     refused: ({ text, status }) => refusedProblems(text, status),
     render: ({ object }) => reader.render(object),
     help: (at) => workspace.answer(at, ({ catalogFor }) => helpAt(at.text, at.offset, catalogFor)),
+    ...explainHandlers(new ExplainedTexts(reader, warnings, (uri) => explainedRole(uri, disk))),
     complete: (at) => workspace.answer(at, (around) => completionsAt(at.text, at.offset, around)),
     definitions: (at) => workspace.answer(at, (around) => definitionsAt(at.text, at.offset, around)),
     locate: ({ text, path }) => rangeOfField(text, path),

@@ -31,7 +31,7 @@ export const explainField = defineCommand({
   },
 });
 
-/** Only a key has a hover. So a cursor in a value or in the indentation stands for the key that begins its line. */
+/** Only a key has documentation. So a cursor in a value or in the indentation stands for the key of its line. */
 async function keyAtCursor(app: App, { document, selection }: vscode.TextEditor): Promise<vscode.Position | undefined> {
   if (!app.manifests.hasManifests(document) || document.languageId === 'json') return undefined;
   const { line } = selection.active;

@@ -49,10 +49,9 @@ async function tooltipAt(
   const parts = hovers
     .flatMap(({ contents }) => contents)
     .map((part) => (typeof part === 'string' ? { value: part } : part));
-  const links = parts.filter((part) => 'isTrusted' in part);
-  const texts = parts.filter((part) => !('isTrusted' in part));
-  const dom = await markdownElement(texts.map(({ value }) => value).join('\n\n'));
-  dom.prepend(...links.map(({ value }) => commandLink(value, host)));
+  const dom = await markdownElement('');
+  for (const part of parts)
+    dom.append(...('isTrusted' in part ? [commandLink(part.value, host)] : (await markdownElement(part)).childNodes));
   const { from, to } = found.range === undefined ? { from: offset, to: offset } : offsetsIn(doc, found.range);
   return { pos: from, end: to, create: () => ({ dom: Object.assign(dom, { role: 'status', tabIndex: 0 }) }) };
 }
