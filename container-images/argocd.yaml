@@ -2,7 +2,8 @@
 image: quay.io/argoproj/argocd
 aliases: [argoproj/argocd]
 sizeMB: 190
-healthPorts: [7000, 8080, 8081, 8082, 8083, 8084, 8087, 9001]
+# Each program has other ports. Argo CD's manifests declare them all, except that of the notifications.
+healthPorts: [9001]
 startTime: 500ms
 memory: 30Mi
 user: "999:999"

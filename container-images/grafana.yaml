@@ -5,6 +5,7 @@ ports: [3000]
 configuredBy: [GF_SERVER_HTTP_PORT, /etc/grafana]
 startTime: 4s
 memory: 40Mi
+executables: [/run.sh, grafana, grafana-server]
 assumedPages: true
 page: |
   <a href="/login">Found</a>.

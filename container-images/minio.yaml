@@ -10,7 +10,7 @@ assumedPages: true
 page: |
   <?xml version="1.0" encoding="UTF-8"?><Error><Code>AccessDenied</Code><Message>kubelab does not simulate the API and the pages of MinIO.</Message></Error>
 logs:
-  - { after: 490ms, line: "API: http://{ip}:9000  http://127.0.0.1:9000" }
+  - { after: 490ms, line: "API: http://127.0.0.1:9000" }
 conditions:
   - when: { noOption: ["*"] }
     code: 0

@@ -40,7 +40,7 @@ onlyWith: --providers.kubernetesgateway
 server: [traefik-proxy]
 component: gateway-controller
 ports: [80, 8080]
-configuredBy: [/etc/traefik, TRAEFIK_PROVIDERS_KUBERNETESINGRESS]
+configuredBy: [/etc/traefik, TRAEFIK_PROVIDERS_*, TRAEFIK_ENTRYPOINTS_*, TRAEFIK_PING*, TRAEFIK_API*]
 env: { CONTROLLER_RELEASE: "{version}" }
 healthPorts: []
 startTime: 300ms

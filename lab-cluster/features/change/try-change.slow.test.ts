@@ -304,7 +304,7 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
     helm(login('{{ randAlphaNum 16 | b64enc }}') + guarded),
     { 'templates/more.yaml': settings('a') },
     [
-      '!fails-at-restart set-at-first-start db',
+      '!fails-at-restart set-at-first-start db-login',
       'old-configuration read-at-start db-login',
       'random-value rendered-anew db-login',
       'created new settings',

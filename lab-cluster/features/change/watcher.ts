@@ -15,6 +15,7 @@ import type { Written } from '../try/trial.ts';
 import type { ChangeRequest, EnvironmentReport, Side } from './change-types.ts';
 import { deletedData } from './effects/data/data-deleted.ts';
 import { unmountedData } from './effects/data/data-unmounted.ts';
+import { keptFromFirstStart } from './effects/data/first-start.ts';
 import { unusableData } from './effects/data/old-data.ts';
 import { uninstalledReleases } from './effects/data/uninstalled.ts';
 import { lostDependencies, lostObjects, oldRisks, stoppedUnits } from './effects/failures.ts';
@@ -71,6 +72,7 @@ const RULES: readonly ((observed: Observed, restarted: Restarted) => readonly Fi
   rejections,
   possibleRejections,
   brokenFiles,
+  keptFromFirstStart,
   downtime,
   updatedServices,
   oldConfiguration,

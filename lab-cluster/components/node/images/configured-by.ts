@@ -25,8 +25,13 @@ export function isConfigured(
   const configures = (by: string): boolean =>
     by.startsWith('/')
       ? mounts.some(({ path }) => isWithin(path, by) || isWithin(by, path))
-      : env.some(({ name, value }) => name === by && !SERVICE_LINK.test(value));
+      : env.some(({ name, value }) => isVariableOf(by, name) && !SERVICE_LINK.test(value));
   return options.length > 0 || Boolean(built?.layers.length) || configuredBy.some(configures);
+}
+
+/** An entry that ends with `*` stands for all variables that begin like it. */
+function isVariableOf(entry: string, name: string): boolean {
+  return entry.endsWith('*') ? name.startsWith(entry.slice(0, -1)) : name === entry;
 }
 
 export function isWithin(path: string, folder: string): boolean {

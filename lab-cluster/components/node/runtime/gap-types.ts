@@ -8,7 +8,7 @@ export type StartGap =
   | Unsimulated
   | ({ readonly type: 'image' } & ImageGap)
   | { readonly type: 'undescribed-tag' }
-  /** These ports of a controller are open only because its probes connect to them. */
+  /** These ports of a controller are open only because its container declares or probes them. */
   | { readonly type: 'guessed-ports'; readonly ports: readonly number[] }
   /** The real program reads these, and the simulated one doesn't. */
   | { readonly type: 'unread-files'; readonly paths: readonly string[] }

@@ -209,5 +209,7 @@ function* run(process: Process, { onServe, podName, image }: ProgramHost, progra
     return onTerm.exitCode;
   }
   if (exitMessage !== undefined) yield* say(exitMessage);
+  // The kernel kills the whole container, and with it the script that has started the program.
+  if (program.exitReason === 'OOMKilled') yield* process.useMemory(Number.POSITIVE_INFINITY);
   return exitCode;
 }

@@ -15,6 +15,9 @@ const SERVERS = [
   ['redis', 'exec redis-server', '4Mi'],
   ['httpd', 'echo starting; httpd-foreground', '6Mi'],
   ['mongo', 'echo starting; mongod --bind_ip_all', '32Mi'],
+  ['tomcat', 'catalina.sh run', '32Mi'],
+  ['grafana/grafana', 'echo starting; exec /run.sh', '16Mi'],
+  ['postgres', 'export POSTGRES_PASSWORD=example; exec docker-entrypoint.sh postgres', '12Mi'],
 ];
 
 test.each(SERVERS)('%s behind `%s` is killed at a limit of %s', async (image, script, memory) => {

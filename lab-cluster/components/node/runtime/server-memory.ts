@@ -11,7 +11,7 @@ const LIMIT_SHARE = 0.6;
 
 /**
  * The memory of the image's own server, and of a leak. Other processes say themselves what they use. If a script starts
- * the server, the container's system adds it then.
+ * the server, its memory is added when it opens its first port.
  */
 export function serverMemoryBytes(container: ContainerRecord): number {
   return usualBytes(container) + (container.leakedBytes ?? 0);
@@ -28,7 +28,7 @@ export function isServerUncounted(container: ContainerRecord): boolean {
   return server !== undefined && memoryBytes === 0 && usualBytes(container) === 0;
 }
 
-/** Whether a process with this command line runs the server that the image file describes. */
+/** Whether this command starts the server that the image file describes. */
 export function isImageServer({ server, ports, executables }: ImageDefinition, command: string): boolean {
   const nameOf = (path: string): string => path.replace(/^.*\//, '');
   const own = [...executables, ...(server?.slice(0, 1) ?? [])].map(nameOf).filter((name) => !isShell(name));

@@ -44,7 +44,7 @@ export const runAssumptions = defineAssumptions({
   }),
   guessedPorts: ({ image, ports }: OfImage<{ ports: readonly number[] }>) => ({
     text: `kubelab can't tell where ${image} answers probes, and assumes that it listens on port ${ports.join(' and port ')}`,
-    next: 'If it does listen there, declare that port in the container',
+    next: "Compare that port with the program's settings",
   }),
   unreadSettings({
     image,

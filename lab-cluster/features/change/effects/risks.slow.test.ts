@@ -215,13 +215,25 @@ test('does not pass the deletion of a custom resource', async () => {
   );
 });
 
-test.each(['POSTGRES_PASSWORD', 'POSTGRES_USER'])('the run shows that a database ignores a new %s', async (name) => {
+test.each(['POSTGRES_PASSWORD', 'POSTGRES_USER'])('a database that ignores a new %s is reported once', async (name) => {
   const text = database({ password: 'value: example}, {name: POSTGRES_USER, value: example' });
   const sides = edit(helm, text, `${name}, value: example`, `${name}, value: other`);
   const { lines } = await triedChange(...sides);
-  expect(lines.filter((line) => line.startsWith('!'))).toEqual(['!fails-now set-at-first-start db']);
+  expect(lines.filter((line) => line.startsWith('!'))).toEqual([expect.stringContaining('set-at-first-start db')]);
   expect((await triedChange(...sides, { accepted: ['set-at-first-start'] })).outcome).toBe('passed');
 });
+
+test.each(['nfs: {server: 192.0.2.7, path: /db}', 'hostPath: {path: /db}'])(
+  'a new password fails for a database on the volume %s, whose data no run keeps',
+  async (volume) => {
+    const text = database().replace(
+      / {2}volumeClaimTemplates:.*?\n(?=---)/s,
+      `      volumes: [{name: data, ${volume}}]\n`,
+    );
+    const { lines } = await triedChange(...edit(helm, text, 'value: example', 'value: other'));
+    expect(lines).toContain('!fails-at-restart set-at-first-start db');
+  },
+);
 
 const WORKER = web({ container: 'envFrom: [{configMapRef: {name: settings}}]' }).replace(/---\napiVersion: v1.*/s, '');
 

@@ -17,12 +17,37 @@ function triedProbe(image: string, port: number, more: object = {}): Promise<Try
 test.each([
   ['its default health port', 9403, { image: 'quay.io/jetstack/cert-manager-controller:v1.18.0' }],
   ['the port that Argo CD probes without declaring it', 9001, { image: 'quay.io/argoproj/argocd:v3.1.0' }],
-  ['a declared port', 7000, {}],
   ['a port that its options name', 9999, { args: ['--listen-addr=:9999'] }],
 ])('a controller answers probes on %s', async (_, port, more) => {
   const report = await triedProbe(SEALED_SECRETS, port, more);
   expect(report.outcome).toBe('passed');
   expect(JSON.stringify(report)).not.toMatch(/assumes that it listens/);
+});
+
+test('a port that only the container declares gets no tick', async () => {
+  const report = await triedProbe(SEALED_SECRETS, 7000);
+  expect(report).toMatchObject({ title: 'The wiring holds', workloads: [{ result: 'assumed' }] });
+  expect(report.assumptions.map(({ text }) => text).join()).toContain('assumes that it listens on port 7000');
+});
+
+test('a probe on the default port is an open question if an option has moved it', async () => {
+  const moved = { ...TWO_PORTS, args: ['--healthz-port=7001'] };
+  const { outcome, questions } = await triedProbe('quay.io/jetstack/cert-manager-webhook:v1.18.0', 6080, moved);
+  expect(outcome).toBe('not-judged');
+  expect(questions[0]?.text).toContain('checks port 6080, but the option --healthz-port names port 7001');
+});
+
+test("a program of Argo CD doesn't answer on the port of another", async () => {
+  expect((await triedProbe('quay.io/argoproj/argocd:v3.1.0', 8080, TWO_PORTS)).outcome).not.toBe('passed');
+});
+
+test('Traefik listens where its variables say', async () => {
+  const env = [
+    { name: 'TRAEFIK_PING', value: 'true' },
+    { name: 'TRAEFIK_ENTRYPOINTS_TRAEFIK_ADDRESS', value: ':7000' },
+  ];
+  const readinessProbe = { httpGet: { path: '/ping', port: 7000 } };
+  expect((await triedProbe('traefik:v3.5', 7000, { env, readinessProbe })).outcome).toBe('passed');
 });
 
 test('a probe does not open a port of a controller', async () => {

@@ -76,6 +76,13 @@ export function guessedProbePorts(image: ImageDefinition, config: ContainerConfi
   return [...new Set(probedPorts)].filter((port) => !confirmed.includes(port) && mayBeOpen(port));
 }
 
+/** The probed ports of a controller that are open only because its container declares them. */
+export function declaredProbePorts(image: ImageDefinition, config: ContainerConfig): readonly number[] {
+  if ((image.component ?? image.operator) === undefined) return [];
+  const confirmed = [...(image.ports ?? []), ...confirmedProbePorts(image, config)];
+  return [...new Set(config.probedPorts)].filter((port) => config.ports.includes(port) && !confirmed.includes(port));
+}
+
 /** A known image gets the usual web ports if neither its file nor its container names a port. */
 export function usualPortsOf({ ports }: ImageDefinition, config: ContainerConfig): readonly number[] {
   const declared = config.exposedPorts ?? config.ports;

@@ -12,7 +12,7 @@ import { type EntryPoint, isShell } from '../entry-point.ts';
 import type { StartGap } from '../gap-types.ts';
 import { namedCommands } from '../named-commands.ts';
 import { placeholderFact } from '../program.ts';
-import { guessedProbePorts } from './placeholder-ports.ts';
+import { declaredProbePorts, guessedProbePorts } from './placeholder-ports.ts';
 import { isOwnProgram } from './start-entry.ts';
 import { unreadSettings } from './unread-settings.ts';
 import { runtimeNeeds, untestedNeeds } from './untested-needs.ts';
@@ -94,7 +94,8 @@ function unparsedOptions(image: ImageDefinition, config: ContainerConfig, { argv
 function guessedPorts(image: ImageDefinition, config: ContainerConfig, { program }: EntryPoint): readonly StartGap[] {
   // A simulated server opens the ports that its own settings name.
   if (program === undefined && image.server !== undefined) return [];
-  const ports = guessedProbePorts(image, config).filter((port) => program?.ports.includes(port) !== false);
+  const unconfirmed = [...guessedProbePorts(image, config), ...declaredProbePorts(image, config)];
+  const ports = unconfirmed.filter((port) => program?.ports.includes(port) !== false);
   return ports.length === 0 ? [] : [{ type: 'guessed-ports', ports }];
 }
 

@@ -84,7 +84,7 @@ function gapOf(
         text: `${titleOf(object)} has no pods any more, because they are scaled to zero.`,
       },
     ];
-  // A gap without an end is a failure or a question, which the run of the new version has found.
+  // If the Service never recovers, the run of the new version already reports it.
   const { namespace } = object.metadata;
   const selected = after.model.around.selected(namespace, { matchLabels: (object as Service).spec.selector ?? {} });
   if (!isWell(now) || selected.length === 0) return [];

@@ -24,6 +24,9 @@ import { forContainers, type Hazard } from '../reading/pod-rule.ts';
 /** Servers that close the connection at a request in HTTP. */
 const NOT_HTTP = new Set([3306, 5432, 5672, 6379, 9042, 11211]);
 
+/** Such as `--healthz-port=7080` or `--health-probe-bind-address=:9440`. */
+const HEALTH_OPTION = /(?<=^| )(--?[\w-]*(?:health|probe)[\w-]*)[= ](?:[\d.]*:)?(\d+)(?= |$)/;
+
 const causes = defineWording({
   hostIsNode: ({ action, path }: { action: Action; path: Path }) => ({
     because: `the kubelet sends the probe, so ${action.host} is the node instead of the pod`,
@@ -67,9 +70,12 @@ const causes = defineWording({
   declaredPort: ({ port, value }: { port: number; value: number }) => ({
     because: `the probe checks port ${port}, but the container declares only port ${value}`,
   }),
+  movedPort: ({ port, option, value }: { port: number; option: string; value: number }) => ({
+    because: `the probe checks port ${port}, but the option ${option} names port ${value}`,
+  }),
   unknownControllerPort: ({ port, container }: { port: number; container: Container }) => ({
     because: `the probe checks port ${port}, but nothing in the files says that ${container.image} listens there`,
-    repair: safe(`Correct the port, or declare port ${port} in the container`),
+    repair: safe(`Correct the port. If the program does listen on ${port}, declare that port in the container`),
   }),
   notHttp: ({ name, port, path }: { name: string; port: number; path: Path }) => {
     const edits = [
@@ -133,7 +139,10 @@ export const probeTarget = defineRule<Finding>(
         const number = new RegExp(`(?<!\\d)${port}(?!\\d)`);
         return [...variables.values(), ...words, ...files.values()].some(({ text }) => number.test(text));
       };
-      const other = portOfDockerfile(port, placed, workload, around) ?? otherPort(port, container, workload, around);
+      const other =
+        portOfDockerfile(port, placed, workload, around) ??
+        movedPort(port, placed, workload, around) ??
+        otherPort(port, container, workload, around);
       if (other !== undefined && !isMentioned()) {
         const { outcome, because, value } = other;
         yield {
@@ -199,6 +208,27 @@ function portOfDockerfile(
   return { outcome: 'may-fail', ...causes.portOfDockerfile({ port, dockerfile, value }), value };
 }
 
+/** A controller's default port is no evidence if an option moves its health checks to a declared port. */
+function movedPort(
+  port: number,
+  placed: PlacedContainer,
+  workload: Workload,
+  around: Surroundings,
+): ReturnType<typeof otherPort> {
+  const declared = placed.container.ports?.map(({ containerPort }) => containerPort) ?? [];
+  if (!isController(placed.container, around) || declared.includes(port)) return undefined;
+  const line = settingsOf(workload, placed, around).words.map(({ text }) => text);
+  const [, option, number] = HEALTH_OPTION.exec(line.join(' ')) ?? [];
+  const value = Number(number);
+  if (option === undefined || !declared.includes(value)) return undefined;
+  return { outcome: 'may-fail', ...causes.movedPort({ port, option, value }), value };
+}
+
+function isController(container: Container, around: Surroundings): boolean {
+  const { definition } = imageOf(container, around);
+  return (definition?.component ?? definition?.operator) !== undefined;
+}
+
 /** Whether a container of the pod declares the port, or its image is known to open it. */
 function isServedInPod(port: number, { containers }: Workload, around: Surroundings): boolean {
   return containers.some(({ container, role }) => {
@@ -218,8 +248,7 @@ function isUnknownControllerPort(
   workload: Workload,
   around: Surroundings,
 ): boolean {
-  const { definition } = imageOf(container, around);
-  return (definition?.component ?? definition?.operator) !== undefined && !isServedInPod(port, workload, around);
+  return isController(container, around) && !isServedInPod(port, workload, around);
 }
 
 /** The port that the probe should probably ask, unless something shows that `port` is open. */
