@@ -1,5 +1,5 @@
 // Tests what the CodeLenses say about a text that differs from the cluster.
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { configMapText, deploymentText, serviceText, together } from '../../test/manifests.ts';
 import { clicksLens, lensRowsOf } from '../../test/stand-in/lenses.ts';
 import { scenariosIn, withUser } from '../../test/stand-in/scenario.ts';
@@ -24,10 +24,9 @@ scenario(
     await edits(user, 'replicas: 5', 'replicas: [');
     await user.replaces('replicas: [', 'replicas: 3');
     await edits(user, 'red', 'blue');
-    const exam = vi.spyOn(user.app.lab, 'hasExam', 'get').mockReturnValue(true);
-    await user.does('is in an exam');
+    await user.does('is in an exam', () => user.app.secrecy.hide('causes'));
     await edits(user, 'blue', 'green');
-    await user.does('has left the exam', () => exam.mockRestore());
+    await user.does('has left the exam', () => user.app.secrecy.hide('nothing'));
     await user.replaces('green', 'red');
     await user.quietly(() => user.runs('resume'));
     await edits(user, '1.27', '1.277');
