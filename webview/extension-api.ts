@@ -50,6 +50,7 @@ export const viewMethods = [
   'failedRequest',
   'trafficFilm',
   'filmedRequest',
+  'shownRequest',
   'etcdKeys',
   'activity',
   'timeline',

@@ -69,8 +69,8 @@ export class Activities implements Subscription {
   #starting: Promise<boolean> | undefined;
   /** The course is bringing its activity back after a reload or a crash. */
   #continuing: Promise<unknown> | undefined;
-  /** The user's cluster was stopped for the course, so it continues with its history, as if it had only paused. */
-  #isBackFromCourse = false;
+  /** Only a reload or the course has stopped the next cluster, so it continues with its history, as if it had paused. */
+  #keepsHistory: boolean;
   #reloadTimer: ReturnType<typeof setTimeout> | undefined;
 
   /** Fires when `current` or `waiting` has changed. */
@@ -82,6 +82,7 @@ export class Activities implements Subscription {
     this.#parts = parts;
     this.#current = readActivity(parts.memory.get<StoredActivity>(CURRENT_KEY));
     this.#waiting = parts.memory.get<readonly StoredActivity[]>(WAITING_KEY, []).map(readActivity);
+    this.#keepsHistory = !isStopped(this.#current);
     this.secrecy.hide(hiddenIn(this.#current));
     this.continued = this.#continueAfterReload();
   }
@@ -249,7 +250,7 @@ export class Activities implements Subscription {
     // A reload must not try to continue a cluster that doesn't exist yet.
     const afterReload = to.kind === 'link' ? to.before : NO_CLUSTER;
     this.#assign(to, waitingAfter(move, this.#cluster, this.#waiting), isNew ? afterReload : to);
-    if (!isOwn(from)) this.#isBackFromCourse = isOwn(to) && !['link', 'rehearsal'].includes(from.kind);
+    if (!isOwn(from)) this.#keepsHistory = isOwn(to) && !['link', 'rehearsal'].includes(from.kind);
     const start = async (): Promise<boolean> => {
       const hasStarted = await (steps.start?.(signal) ?? this.#startByDefault(move));
       if (hasStarted) this.#assign(this.#current, this.#waiting);
@@ -270,8 +271,8 @@ export class Activities implements Subscription {
   async #startCluster(activity: Activity, mode: Mode): Promise<boolean> {
     const { lab, starter } = this.#parts;
     const afresh = mode !== 'resume';
-    const withHistory = this.#isBackFromCourse && isOwn(activity) && !afresh;
-    this.#isBackFromCourse = false;
+    const withHistory = this.#keepsHistory && !afresh;
+    this.#keepsHistory = false;
     if (lab.state?.phase === 'failed') await lab.stop();
     if (isOwn(this.#current)) this.note({ ...this.#current, hasCluster: true });
     return starter.start(shelfOf(activity), {

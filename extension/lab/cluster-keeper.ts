@@ -16,8 +16,6 @@ export interface OpenOptions {
   readonly afresh: boolean;
   /** The window knows of a saved cluster, so the user is told if it is missing. */
   readonly isExpected?: boolean;
-  /** The cluster continues as if it had never stopped. */
-  readonly withHistory?: boolean;
 }
 
 type KeepResult = LabMethods['keep']['result'];
@@ -39,6 +37,8 @@ export class ClusterKeeper implements vscode.Disposable {
   /** Windows that share a storage folder have the numbers 1, 2 … and a cluster each. */
   #window: number;
   #isKept = false;
+  /** Whether the cluster that is starting continues a saved one. */
+  #isContinued = false;
 
   constructor(lab: LabClient, context: vscode.ExtensionContext, log: (line: string) => void) {
     this.#lab = lab;
@@ -46,7 +46,10 @@ export class ClusterKeeper implements vscode.Disposable {
     this.#storage = workspaceStorage(context);
     this.#log = log;
     this.#window = this.#memory.get(windowKey, 1);
-    this.#subscription = lab.onSaving(({ works, text }) => void this.#reportSaving(works, text));
+    this.#subscription = vscode.Disposable.from(
+      lab.onSaving(({ works, text }) => void this.#reportSaving(works, text)),
+      lab.onNewCluster(() => this.#reportRestart()),
+    );
   }
 
   /** Whether the running cluster is saved in its folder. */
@@ -62,7 +65,7 @@ export class ClusterKeeper implements vscode.Disposable {
    * Call this with a new worker, before its cluster starts. Returns the options of the saved cluster, if the start
    * continues one.
    */
-  async open(shelf: Shelf, { afresh, isExpected, withHistory }: OpenOptions): Promise<LabOptions | undefined> {
+  async open(shelf: Shelf, { afresh, isExpected }: OpenOptions): Promise<LabOptions | undefined> {
     const window = this.#window;
     let result = await this.#lock(shelf, { afresh });
     while (result.outcome === 'unreadable') {
@@ -95,7 +98,7 @@ export class ClusterKeeper implements vscode.Disposable {
     // VS Code gives a window another storage folder while an earlier extension host of the workspace still runs.
     else if (isExpected && result.options === undefined && result.pastProblem === undefined && window === this.#window)
       void this.#warn(`A new cluster starts, because ${this.#whyNoneIsSaved}`);
-    if (result.options !== undefined && !withHistory) this.#sayOnce();
+    this.#isContinued = result.options !== undefined;
     return result.options;
   }
 
@@ -108,8 +111,10 @@ export class ClusterKeeper implements vscode.Disposable {
     return `${this.#storage} has no saved one. Another window of this workspace may be using it.`;
   }
 
-  #sayOnce(): void {
-    if (this.#memory.get(saidKey) === true) return;
+  #reportRestart(): void {
+    const hasRestarted = this.#isContinued && this.#lab.state?.past?.restart !== undefined;
+    this.#isContinued = false;
+    if (!hasRestarted || this.#memory.get(saidKey) === true) return;
     void this.#memory.update(saidKey, true);
     this.#log(NOT_KEPT);
     vscode.window.setStatusBarMessage(`$(info) ${NOT_KEPT}`, 20_000);

@@ -22,6 +22,8 @@ import type { KubernetesVersion, WantedRelease } from '../project/kubernetes-ver
 interface StartOptions extends OpenOptions {
   /** For a stranger's objects: the cluster opens no port of this computer, and calls none. */
   readonly isIsolated?: boolean;
+  /** The cluster continues as if it had never stopped, if it can. */
+  readonly withHistory?: boolean;
 }
 
 interface StarterParts {
@@ -67,7 +69,7 @@ export class ClusterStarter {
     const { withHistory = false } = how;
     try {
       await withBootProgress(lab, async () =>
-        lab.start({ ...wanted, ...release?.choice, images: await readImages(log) }, open, { withHistory }),
+        lab.start({ ...wanted, ...release?.choice, images: await readImages(log), withHistory }, open),
       );
       return true;
     } catch (error) {

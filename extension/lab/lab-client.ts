@@ -1,5 +1,5 @@
 // Runs the simulated cluster of this window in a worker thread. It does not depend on VS Code.
-import type { LabMessage, LabMethod, LabMethods, LabOptions, LabState } from '../../lab-cluster/host/protocol.ts';
+import type { LabMessage, LabMethod, LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
 import type { LessonState, WatchEvent } from '../../lab-cluster/index.ts';
 import { Emitter } from './emitter.ts';
 import { PreparedWorker } from './prepared-worker.ts';
@@ -10,7 +10,6 @@ const rewindMethods: ReadonlySet<LabMethod> = new Set([
   'rewind',
   'undo',
   'redo',
-  'undoRestart',
   'undoInLesson',
   'openWork',
   'restore',
@@ -211,11 +210,8 @@ export class LabClient {
    * Starts a cluster unless there is one. Resolves when it is running. `prepare` can call the new worker before the
    * start.
    */
-  start(options: LabOptions, prepare?: () => Promise<unknown>, { withHistory = false } = {}): Promise<void> {
-    this.#starting ??= this.#startWorker(prepare, async () => {
-      await this.call('start', options);
-      if (withHistory) await this.call('undoRestart', null);
-    });
+  start(options: LabMethods['start']['params'], prepare?: () => Promise<unknown>): Promise<void> {
+    this.#starting ??= this.#startWorker(prepare, () => this.call('start', options));
     return this.#starting;
   }
 

@@ -37,6 +37,9 @@ scenario('look', 'Look shows a chosen point of the past, and rejects one in the 
   await user.answers('A revision').runs('lookAt');
   for (const point of [{ revision }, { revision: newest + 1 }, { timeUs: 1_500_000 }]) await user.runs('lookAt', point);
   await user.reload();
+  await user.runs('lookAt', { timeUs: 2_000_000 });
+  await user.runs('stop');
+  await user.runs('start');
   await user.answers('Before restart').runs('lookAt');
   await user.runs('lookAt', { timeUs: 2_000_000 });
   await user.dismissesMessages();

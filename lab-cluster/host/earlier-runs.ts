@@ -23,8 +23,6 @@ import { repeatHistory, type SavedHistory } from '../cluster/time/reopen/repeat-
 import { missingAt } from '../cluster/time/snapshots/missing.ts';
 import type { Snapshot } from '../cluster/time/snapshots/snapshot.ts';
 
-const MAX_UNASKED_EVENTS = 60_000;
-
 export interface Surroundings {
   readonly time: {
     readonly bookmarks: Bookmarks;
@@ -62,15 +60,6 @@ export async function arriveAtSaved(
     ...opened,
     note: `Its history does not replay exactly, because ${reason}. ${reopenedText(outcomeOf(opened), missing)}`,
   };
-}
-
-/** Undefined unless the log leads exactly to the state that was saved at the restart, within about two seconds. */
-export async function arriveAtRestart(around: Surroundings, restart: Bookmark): Promise<Arrival | undefined> {
-  const { release, options, last } = around.past.readRecording(restart.id);
-  const isShort = last.eventCount - (options.eventsBefore ?? 0) <= MAX_UNASKED_EVENTS;
-  if (!restart.isExact || release !== RELEASE || !isShort) return undefined;
-  const arrival = await replaySaved(around, restart);
-  return arrival.cluster.revision === restart.revision ? arrival : undefined;
 }
 
 /** Rejects if the bookmark's file cannot be read. */
@@ -215,7 +204,7 @@ async function replayTo(
 /**
  * Timelines with a common past share their options and first inputs, because `Bookmarks` compares these by identity.
  */
-function recordingOf({ past, time, options }: Surroundings, bookmark: number): SavedRecording {
+export function recordingOf({ past, time, options }: Surroundings, bookmark: number): SavedRecording {
   const read = past.readRecording(bookmark);
   const loaded = time.bookmarks.all.filter(({ id, recording }) => read.points.has(id) && recording !== undefined);
   const [common] = loaded.sort((a, b) => (b.recording?.inputs.length ?? 0) - (a.recording?.inputs.length ?? 0));
@@ -225,7 +214,7 @@ function recordingOf({ past, time, options }: Surroundings, bookmark: number): S
 }
 
 /** Gives the bookmarks of the timeline their recordings, so that they are found in the past of the new cluster. */
-function loadBookmarks({ time }: Surroundings, { options, inputs, points }: SavedRecording): void {
+export function loadBookmarks({ time }: Surroundings, { options, inputs, points }: SavedRecording): void {
   for (const [id, { inputs: count, end }] of points)
     time.bookmarks.load(id, options, { inputs: inputs.slice(0, count), end });
 }

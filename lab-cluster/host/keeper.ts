@@ -137,6 +137,11 @@ export class Keeper implements LabFeature, Saver {
     this.#file?.follow(source, options);
   }
 
+  /** A replay has its faults already, and doesn't boot. */
+  afterReplace(): void {
+    this.#continued = undefined;
+  }
+
   delaysBoot(cluster: Cluster): boolean {
     return this.#continued !== undefined && delaysResume(cluster, this.#faults);
   }

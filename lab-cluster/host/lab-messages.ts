@@ -64,14 +64,31 @@ export interface RunningRelease extends Pick<ReleaseChoice, 'featureGates'> {
 export interface Past {
   /**
    * Grows whenever another cluster replaces the running one, as in a rewind. What observers know of the history is then
-   * outdated.
+   * outdated. A saved cluster that continues with its history keeps its number.
    */
   readonly timeline: number;
   /** In the order of their instants. */
   readonly bookmarks: readonly BookmarkRow[];
   /** Up to this instant, the timeline is a repetition of a history that did not replay exactly. */
   readonly repeatedUntilUs?: Micros;
+  /** The cluster has restarted from the state that was saved at this instant, so it has no trace of what came before. */
+  readonly restart?: { readonly atUs: Micros; readonly reason: RestartReason };
 }
+
+/** Why a saved cluster continues without its history. */
+export type RestartReason =
+  /** The start did not ask for it, as after Stop Cluster or a crash. */
+  | 'stopped'
+  /** A hand-in replays each reload of a lesson as a restart. */
+  | 'lesson'
+  | 'too-long'
+  | 'other-release'
+  /** The user's image files have changed. */
+  | 'other-images'
+  /** Only a restart renews them. */
+  | 'certificates'
+  /** The log of inputs is missing, incomplete or damaged, or it leads to another state. */
+  | 'not-replayable';
 
 export interface BookmarkRow {
   readonly id: number;

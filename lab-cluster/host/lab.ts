@@ -9,6 +9,7 @@ import {
   createCluster,
   historyLimits,
   type Input,
+  type SavedState,
 } from '../index.ts';
 import { ClusterGateway } from './cluster-gateway.ts';
 import type { CurrentCluster } from './gateway-sessions.ts';
@@ -72,6 +73,8 @@ export class Lab {
   #options: ClusterOptions = {};
   #cluster: Cluster | undefined;
   #pace: Pace | undefined;
+  /** Counts the starts, so that a slow one notices a newer one. */
+  #starts = 0;
   #isBooting = false;
   #isPreparing = false;
   /** Whether the date in the cluster follows the real one. */
@@ -182,11 +185,32 @@ export class Lab {
    * `prepare` runs the new cluster itself, before the start counts as complete. `resume`: the saved state to continue.
    */
   async start(options: LabOptions, prepare?: (cluster: Cluster) => void, resume = this.#resume): Promise<LabState> {
-    this.#beginStart(options, { isLesson: prepare !== undefined, resume });
-    this.#options = this.clusterOptionsFor(options, resume);
+    return this.#boot(this.#create(options, { isLesson: prepare !== undefined, resume }), options, prepare);
+  }
+
+  /** Like `start`, but the cluster boots only if `replace` hasn't replaced it with one that is running already. */
+  async startOrReplace(options: LabOptions, resume: SavedState, replace: () => Promise<void>): Promise<LabState> {
+    const cluster = this.#create(options, { isLesson: false, resume });
+    const starts = this.#starts;
+    await replace();
+    if (this.#starts !== starts) return this.state();
+    if (this.#cluster === cluster) return this.#boot(cluster, options, undefined);
+    this.#isBooting = false;
+    this.#pace?.set({ paused: options.paused ?? false, speed: options.speed ?? 1 });
+    return this.state();
+  }
+
+  #create(options: LabOptions, start: Start): Cluster {
+    this.#beginStart(options, start);
+    this.#options = this.clusterOptionsFor(options, start.resume);
     const cluster = createCluster(this.#options);
     this.#setCluster(cluster, OTHER_START);
     this.afterChange();
+    return cluster;
+  }
+
+  async #boot(cluster: Cluster, options: LabOptions, prepare: ((cluster: Cluster) => void) | undefined) {
+    const { resume } = this.#options;
     const isBooted = createBootCheck(cluster);
     const isStarted = (): boolean =>
       this.extras.feature?.hasStarted() ??
@@ -380,6 +404,7 @@ export class Lab {
 
   #beginStart(options: LabOptions, start: Start): void {
     for (const feature of this.#features) feature.beforeStart?.(start);
+    this.#starts++;
     this.#isBooting = true;
     this.#isPreparing = start.isLesson;
     this.#failure = '';

@@ -3,7 +3,7 @@
 import type { ParamsOf } from './methods/checks.ts';
 import type { methods } from './methods/registry.ts';
 
-export type { BookmarkRow, Cursor, LabMessage, LabState, ServicePort, Speed } from './lab-messages.ts';
+export type { BookmarkRow, Cursor, LabMessage, LabState, RestartReason, ServicePort, Speed } from './lab-messages.ts';
 export type { LabOptions } from './methods/start-options.ts';
 
 type Method = (typeof methods)[number];

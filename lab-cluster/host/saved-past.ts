@@ -50,6 +50,8 @@ export interface SavedPast {
   readonly saved: Promise<void>;
   /** Saves a last time. The past can still be read. */
   close(): Promise<void>;
+  /** The size of the files that `readRecording` would read. */
+  recordingBytes(bookmark: number): Promise<number>;
   /** Throws an error that says why the bookmark has no recording. */
   readRecording(bookmark: number): SavedRecording;
   /** Throws an error if the file is missing or damaged. */

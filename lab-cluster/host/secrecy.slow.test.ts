@@ -34,7 +34,7 @@ const SECRETS = {
 /** They would change or end the cluster under test, or they work only on what their caller gives them. */
 const NOT_CALLED = new Set(
   `start startLesson prepareLesson endLesson endDrill skipTask undoInLesson answerQuestion startExam actInExam
-  rewind restore fork goToBookmark changeBookmark undo redo undoRestart undoObject debugMove runBack pause step speed
+  rewind restore fork goToBookmark changeBookmark undo redo undoObject debugMove runBack pause step speed
   openSessionFile openLink openInstant openWork importObjects replaceKeys createKindCluster isolate
   serve keep unserve unkeep kill restart changeControlPlane changeWorkers changeMachine setMachine setComponent
   installRelease uninstallRelease forecastRelease supplyProject withStandIns offerStandIns addOnManifest endAction
@@ -54,6 +54,7 @@ const PARAMS = {
   ...{ service: 'default/web', target: 'deployments/default/web', cursor: { at: 'live' }, revision: 1, limit: 200 },
   ...{ address: { kind: 'workload', name: 'deployments/default/db' }, field: 'replicas', value: '2', search: '' },
   ...{ fromUs: 0, toUs: 1e9, startUs: 0, endUs: 1e9, background: false, ms: 10, limitMs: 10, prefix: '/', key: '/' },
+  span: 1,
 };
 
 /** The methods and events that tell each secret. */

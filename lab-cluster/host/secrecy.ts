@@ -39,6 +39,7 @@ const RULES: { readonly [M in LabMethod]: Rule<LabMethods[M]['result']> } = {
   spans: REFUSED,
   trafficFilm: REFUSED,
   filmedRequest: REFUSED,
+  shownRequest: REFUSED,
 
   // These answer with the symptoms.
   actions: withheld<LabMethods['actions']['result']>(() => []),
@@ -179,7 +180,6 @@ const RULES: { readonly [M in LabMethod]: Rule<LabMethods[M]['result']> } = {
   exampleWork: HARMLESS,
   timeline: HARMLESS,
   kindNotes: HARMLESS,
-  undoRestart: HARMLESS,
   readLesson: HARMLESS,
   readPath: HARMLESS,
   prepareLesson: HARMLESS,

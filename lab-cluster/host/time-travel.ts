@@ -19,7 +19,6 @@ import { REPEATED_PAST } from '../cluster/time/reopen/reopened-text.ts';
 import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import { type Bookmark, Bookmarks } from './bookmarks.ts';
 import {
-  arriveAtRestart,
   arriveAtSaved,
   arriveBefore,
   endAt,
@@ -29,10 +28,12 @@ import {
   type Surroundings,
 } from './earlier-runs.ts';
 import { Keeper } from './keeper.ts';
+import { replayKeptHistory } from './kept-history.ts';
 import { LessonFeed } from './lesson-feed.ts';
-import type { BookmarkRow, Past } from './lab-messages.ts';
-import type { LabFeature } from './lab-feature.ts';
+import type { BookmarkRow, Past, RestartReason } from './lab-messages.ts';
+import type { LabFeature, Start } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
+import type { NotedState } from './saved-notes.ts';
 import { Spares } from './spares/spares.ts';
 import { missingAt, missingText } from '../cluster/time/snapshots/missing.ts';
 import { type Snapshot, takeSnapshot } from '../cluster/time/snapshots/snapshot.ts';
@@ -41,6 +42,7 @@ import { invariant } from '../base/sim/invariant.ts';
 import { savedFaults } from '../cluster/faults/saved-faults.ts';
 
 const SLICE_MS = 40;
+const TIMELINE_MEMO = 'timeline';
 
 /** Why the present timeline is left. It is a word in the name of its bookmark. */
 type Cause = 'fork' | 'undo' | 'redo' | 'restore' | 'return' | 'opening' | 'new keys' | 'renewal' | 'new cluster';
@@ -69,9 +71,16 @@ export class TimeTravel implements LabFeature {
     return reachOf(this.#lab.cluster, this.#lab.options.resume?.timeUs ?? 0);
   }
 
-  beforeStart(): void {
+  beforeStart({ isLesson, resume }: Start): void {
     this.bookmarks.clear();
-    this.#past = { timeline: this.#past.timeline, bookmarks: this.#past.bookmarks };
+    const { timeline, bookmarks } = this.#past;
+    const restart = resume && ({ atUs: resume.timeUs, reason: isLesson ? 'lesson' : 'stopped' } as const);
+    this.#past = { timeline, bookmarks, ...(restart && { restart }) };
+  }
+
+  /** A restart begins another timeline. */
+  afterBoot(): void {
+    this.#keepTimeline(Math.max(this.#past.timeline, (this.#savedTimeline ?? -1) + 1));
   }
 
   beforeReplace(cluster: Cluster, options: ClusterOptions): void {
@@ -81,7 +90,9 @@ export class TimeTravel implements LabFeature {
     const repeated = options.repeatedUntilUs !== undefined && {
       repeatedUntilUs: Math.min(options.repeatedUntilUs, cluster.nowUs),
     };
-    this.#past = { timeline: timeline + 1, bookmarks, ...repeated };
+    this.#past = { timeline, bookmarks, ...repeated };
+    // The replay that continues a saved cluster is still the timeline that was saved.
+    this.#keepTimeline(this.#lab.isBooting ? (this.#savedTimeline ?? timeline) : timeline + 1);
     closeLeftClients(cluster);
   }
 
@@ -152,23 +163,31 @@ export class TimeTravel implements LabFeature {
   }
 
   /**
-   * Replaces a cluster that has just continued from its saved state with the history that led to that state, if it can.
+   * Replaces a cluster that is about to restart from `kept` with a replay of the history that led there. If it can't,
+   * the state of the lab says why, and a bookmark still leads to that history.
    */
-  async undoRestart(): Promise<void> {
-    const [around, { cluster }] = [this.#surroundings(), this.#lab];
+  async replayKept(kept: NotedState): Promise<void> {
+    const { cluster, platform } = this.#lab;
+    const around = this.#surroundings();
     const [id] = around?.past.restarts ?? [];
-    if (around === undefined || id === undefined) return;
-    const { newestEpisode } = cluster;
+    let reason: RestartReason = 'not-replayable';
     const build = async (): Promise<Arrival> => {
-      const arrival = await arriveAtRestart(around, this.bookmarks.get(id));
-      if (arrival === undefined || cluster.newestEpisode !== newestEpisode) throw new Cancelled();
-      return arrival;
+      if (around === undefined || id === undefined) throw new Cancelled();
+      const history = { kept, restart: this.bookmarks.get(id), dateMs: cluster.dateMs, nowMs: () => platform.nowMs() };
+      const outcome = await replayKeptHistory(around, history);
+      if (typeof outcome !== 'string') return outcome;
+      reason = outcome;
+      throw new Cancelled();
     };
-    // After any failure the restarted cluster stays, and the bookmark leads to its history.
-    await this.travel(build, undefined).then(
-      () => this.bookmarks.remove(id),
-      () => undefined,
-    );
+    try {
+      await this.travel(build, undefined);
+      const restart = this.bookmarks.all.find((bookmark) => bookmark.id === id);
+      // If the end of the saved state was lost, the bookmark still leads to the inputs that came after it.
+      const hasLaterInputs = restart?.recording?.inputs.some(({ atUs }) => atUs > kept.state.timeUs);
+      if (restart !== undefined && hasLaterInputs !== true) this.bookmarks.remove(restart.id);
+    } catch {
+      if (this.#lab.cluster === cluster) this.#past = { ...this.#past, restart: { atUs: kept.state.timeUs, reason } };
+    }
   }
 
   /** Undefined if the bookmark is on disk, and cannot be read. */
@@ -274,6 +293,17 @@ export class TimeTravel implements LabFeature {
       }
       endMs = this.#lab.platform.nowMs() + SLICE_MS;
     }
+  }
+
+  get #savedTimeline(): number | undefined {
+    const [saved] = this.#lab.feature(Keeper).memos.get(TIMELINE_MEMO) ?? [];
+    return typeof saved === 'number' ? saved : undefined;
+  }
+
+  /** The number is saved with the cluster, because a saved view names its timeline by it. */
+  #keepTimeline(timeline: number): void {
+    if (timeline !== this.#past.timeline) this.#past = { ...this.#past, timeline };
+    this.#lab.feature(Keeper).memos.set(TIMELINE_MEMO, [timeline]);
   }
 
   #surroundings(): Surroundings | undefined {

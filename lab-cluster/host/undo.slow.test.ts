@@ -187,13 +187,12 @@ test('with a full log, Undo says that it cannot go back, and takes back no older
   expect(lab.type(NAMES)).toBe('configmap/a configmap/b configmap/c configmap/d configmap/e');
 });
 
-test('Redo still works after the cluster has got its history back from before a reload', async () => {
-  const reload = windows();
+test('Redo still works after a reload that has kept the history', async () => {
+  const reload = windows((lab) => lab.call('start', { workers: 2, paused: true, withHistory: true }));
   const first = await reload();
   create(first, 'a');
   await undo(first);
   const second = await reload();
-  await second.call('undoRestart', null);
   expect(await redo(second)).toBe('create ConfigMap a');
   expect(second.type(NAMES)).toBe('configmap/a');
 });

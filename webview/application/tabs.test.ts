@@ -67,10 +67,8 @@ test('saved tabs and choices of a wrong type are left out', () => {
     loadSaved({
       tabs: { tab: 'other', task: '' },
       drawing: { level: 'pods', zoom: 0, toggled: [], focus: '', filter: '' },
-    }),
-  ).toEqual({
-    part: {},
-  });
+    }).part,
+  ).toEqual({});
 });
 
 test('a selected node is shown in the Architecture picture until the selection ends, but not one that the tree only highlights', async () => {

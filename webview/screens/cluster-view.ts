@@ -126,7 +126,7 @@ export class ClusterView extends ViewElement {
       <h1 class="screen-reader">Cluster</h1>
       ${frame(screen, { view, conductor, layout, width, room: `${width} ${height} ${this.themeVersion}` })}
       ${this.hasElements ? this.#popups() : nothing}
-      ${view.problem === '' ? nothing : errorMessage(view.problem, conductor.closeProblem)}
+      ${floatingMessage(view, conductor.closeProblem)}
       <div class="screen-reader" aria-live="polite">${view.announcement}</div>
     </main>`;
   }
@@ -260,9 +260,12 @@ export class ClusterView extends ViewElement {
   }
 }
 
-function errorMessage(text: string, close: () => void) {
+function floatingMessage({ problem, notice }: ViewStore['state'], close: () => void) {
+  if (problem === '' && notice === '') return nothing;
   const button = iconButton({ label: 'Close this message', content: icon('close'), act: close });
-  return html`<div class="error-message" role="alert">${icon('warning', 'bad')}<span>${text}</span>${button}</div>`;
+  if (problem === '')
+    return html`<div class="reload-notice" role="status">${icon('reload')}<span>${notice}</span>${button}</div>`;
+  return html`<div class="error-message" role="alert">${icon('warning', 'bad')}<span>${problem}</span>${button}</div>`;
 }
 
 addStyles(styles);

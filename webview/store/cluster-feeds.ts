@@ -1,6 +1,6 @@
 // Keeps the view's copy of the cluster up to date: its state, both pictures, the steps and the explanation.
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
-import type { Explanation, SpanId } from '../../lab-cluster/index.ts';
+import type { Explanation } from '../../lab-cluster/index.ts';
 import { overviewText, verdictCounts } from './attention.ts';
 import { CursorMover } from './cursor-mover.ts';
 import { createExplainer } from './explainer.ts';
@@ -33,11 +33,6 @@ export class ClusterFeeds {
       this.#explainer.refresh();
       this.#poller.wake();
     });
-  }
-
-  /** Loads the steps that the user looked at before the page was reloaded. */
-  restoreReplay(root: SpanId): void {
-    this.#poller.restore(root, () => this.#replays.returnToLive());
   }
 
   setVisible(isVisible: boolean): void {

@@ -445,10 +445,10 @@ test('the writes of components are requested at most every 2 s', async () => {
 test('a reloaded page shows the same step of the same request, though there is a newer one', async () => {
   const saved = { goal: { at: 'past', timeUs: origin + 26_000 }, flowStep: 2, root: 1, textView: true };
   const view = await connect(smallScene, { saved, answers: { episodes: () => [{ root: 77 }] } });
-  expect([shown(view), view.state.textView, view.asked('flow')]).toEqual(['step 2', true, ['flow {"root":1}']]);
+  expect([shown(view), view.state.textView, view.asked('flow').at(-1)]).toEqual(['step 2', true, 'flow {"root":1}']);
 });
 
-test('a reloaded page returns to the live cluster if its request is from before a restart', async () => {
+test('a reloaded page returns to the live cluster if its step is older than the action with that number', async () => {
   const saved = { goal: { at: 'past', timeUs: origin - 1 }, flowStep: 2, root: 1 };
   const view = await connect(smallScene, { saved, answers: { episodes: () => [] } });
   expect([view.state.goal.at, view.state.flow]).toEqual(['live', undefined]);
@@ -462,6 +462,6 @@ test('each choice is saved at once, because the page may be hidden in the next m
   view.conductor.selectComponent('kubectl');
   expect(saved()).toEqual({ kind: 'component', component: 'kubectl' });
   view.editor.setState({});
-  view.conductor.toggleExplain();
+  view.conductor.closeProblem();
   expect(saved()).toBeUndefined();
 });

@@ -291,7 +291,7 @@ export class Conductor implements UserActions {
     else this.#host.extension.openSource({ object, file: source.file, line });
   };
 
-  /** Closes the error message. */
+  /** Closes the error message or the notice. */
   readonly closeProblem = (): void => this.#store.dispatch({ do: 'problem', text: '' });
 
   /** For the links in Explain. They change the subject, and the user wants to read on. */

@@ -5,6 +5,7 @@ import { Conductor } from './conductor.ts';
 import { createHostLink, type EditorApi, type HostLink } from './host-link.ts';
 import { isOpen } from './levels.ts';
 import { Navigator } from './navigation.ts';
+import { PastRestorer } from './past-restorer.ts';
 import type { BoxPainter } from './saved-picture.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
 import { rememberChanges } from './remember-changes.ts';
@@ -23,14 +24,15 @@ export function connectView(store: ViewStore, editor: EditorApi, loadPainter: Co
   const host = createHostLink(editor);
   const conductor = new Conductor(store, host, loadPainter);
   const navigator = new Navigator(store, conductor);
-  saveChanges(store, editor);
+  const restorer = new PastRestorer(store, host);
+  saveChanges(store, editor, () => restorer.awaited);
   rememberChanges(store, host);
   reportChanges(store, host);
 
   function start(): void {
-    const { part, root } = loadSaved(editor.getState());
+    const { part, past } = loadSaved(editor.getState());
+    restorer.awaited = past;
     store.dispatch({ do: 'restore', part });
-    if (root !== undefined) conductor.feeds.restoreReplay(root);
     editor.postMessage({ type: 'ready' });
   }
 
@@ -49,9 +51,12 @@ export function connectView(store: ViewStore, editor: EditorApi, loadPainter: Co
       case 'editorState':
         return takeState(changesOf(message));
       case 'memory':
+        // Only the page was reloaded, and the extension has its whole screen.
+        if (message.lab?.phase === 'running') restorer.awaited = undefined;
         return store.dispatch({ do: 'recall', memory: message.memory as ScreenMemory, lab: message.lab });
       case 'state':
-        return conductor.feeds.takeLab(message.state);
+        conductor.feeds.takeLab(message.state);
+        return restorer.takeLab(message.state);
       case 'picture':
       case 'application':
         return conductor.feeds.takePicture(message);

@@ -12,6 +12,10 @@ export function shownFilm(view: ViewState): ShownFilm | undefined {
   return level && (level.traffic ?? view.film);
 }
 
+export function shownTraffic(id: string, film: ShownFilm['film']): ShownFilm {
+  return { id, title: 'Traffic', film, state: 'traffic', firstAct: 0 };
+}
+
 export class FilmLink {
   readonly #store: ViewStore;
   readonly #host: HostLink;
@@ -57,12 +61,12 @@ export class FilmLink {
   }
 
   readonly watchTraffic = async (): Promise<void> => {
-    const film = await this.#host.call('trafficFilm', null).catch(() => undefined);
+    const film = await this.#host.call('trafficFilm', {}).catch(() => undefined);
     if (!film)
       return this.#store.dispatch({
         do: 'problem',
         text: 'No request has ended in the last minute. Send some traffic first.',
       });
-    this.show({ id: `traffic ${Date.now()}`, title: 'Traffic', film, state: 'traffic', firstAct: 0 });
+    this.show(shownTraffic(`traffic ${Date.now()}`, film));
   };
 }

@@ -74,6 +74,12 @@ export function open(levels: readonly Level[], level: Level): readonly Level[] {
   return [...keepOnly(levels, staysBelow[level.kind]), level];
 }
 
+/** Puts levels back into the stack that they were in. The more kinds may stay below a level, the higher it stands. */
+export function withReopened(levels: readonly Level[], reopened: readonly Level[]): readonly Level[] {
+  const depthOf = ({ kind }: Level): number => staysBelow[kind].length;
+  return [...levels, ...reopened].sort((a, b) => depthOf(a) - depthOf(b)).reduce(open, []);
+}
+
 /** Closes a level, and all that the user has opened from there. */
 export function leave(levels: readonly Level[], kind: LevelKind): readonly Level[] {
   const depth = levels.findIndex((level) => level.kind === kind);

@@ -27,9 +27,6 @@ export class Poller {
   #seenTimeline = '';
   #lastPoll = 0;
   #lastTimeline = Number.NEGATIVE_INFINITY;
-  /** The request that the user followed before the page was reloaded, or 0. */
-  #restored: SpanId = 0;
-  #onReplayLost: (() => void) | undefined;
   /** The timeline so far. Only newer revisions are requested. */
   #revisions: LabMethods['timeline']['result']['revisions'] = [];
   /** The timeline so far is valid while the cluster reports this text. */
@@ -45,16 +42,9 @@ export class Poller {
     this.#host = host;
   }
 
-  /** Calls `onLost` if the cluster has restarted meanwhile, and no longer has this request. */
-  restore(root: SpanId, onLost: () => void): void {
-    this.#onReplayLost = onLost;
-    this.#restored = root;
-  }
-
   forget(): void {
     this.#seenTrace = '';
     this.#seenTimeline = '';
-    this.#restored = 0;
     this.#epoch++;
     this.#revisions = [];
     this.wake();
@@ -102,7 +92,7 @@ export class Poller {
   #followed(): SpanId {
     const { state } = this.#store;
     const { step, walk } = pictureOf(state);
-    return step > 0 && walk === undefined ? (state.flow?.root ?? this.#restored) : 0;
+    return step > 0 && walk === undefined ? (state.flow?.root ?? 0) : 0;
   }
 
   #folder(): string | undefined {
@@ -165,11 +155,6 @@ export class Poller {
     if (root === undefined || isKnown) return;
     const flow = await this.#host.call('flow', { root, ...(showsEveryMessage && { everyMessage: true }) });
     if (epoch !== this.#epoch) return;
-    const { goal } = this.#store.state;
-    // A restarted cluster numbers its spans from the start, but its clock goes on.
-    const isRestored = known === undefined && root === this.#restored && root === this.#followed();
-    if (isRestored && goal.at === 'past' && flow.steps.every(({ atUs }) => atUs > goal.timeUs))
-      return this.#onReplayLost?.();
     if (differ(flow, this.#store.state.flow)) this.#store.dispatch({ do: 'flow', flow });
   }
 

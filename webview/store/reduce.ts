@@ -91,6 +91,7 @@ type Choice =
   | { readonly do: 'drawing'; readonly part: Partial<ViewState['drawing']> }
   | { readonly do: 'underCursor'; readonly object: string }
   | { readonly do: 'announce'; readonly text: string }
+  | { readonly do: 'notice'; readonly text: string }
   | { readonly do: 'problem'; readonly text: string };
 
 type EditorNews = { readonly do: 'editorState'; readonly changes: Partial<EditorState> };
@@ -139,7 +140,8 @@ const reducers: Reducers = {
   drawing: (state, { part }) => ({ ...state, drawing: { ...state.drawing, ...part } }),
   underCursor: (state, { object }) => ({ ...state, underCursor: object }),
   announce: (state, { text }) => ({ ...state, announcement: text }),
-  problem: (state, { text }) => ({ ...state, problem: text }),
+  notice: (state, { text }) => ({ ...state, notice: text }),
+  problem: (state, { text }) => ({ ...state, problem: text, notice: '' }),
 
   // A request of an earlier task would cover the experiment that follows a question.
   editorState: (state, { changes }) =>
@@ -211,7 +213,8 @@ function withLab(state: ViewState, lab: LabState | null): ViewState {
   if (lab === null || lab.phase === 'starting') return withoutCluster(state, lab);
   // A page that was hidden when a lesson ended hears of that only now.
   const tabs = state.lesson === undefined ? withLesson(state.tabs, undefined) : state.tabs;
-  return { ...state, lab, tabs, problem: lab.phase === 'running' ? state.problem : '' };
+  const notice = lab.newest === state.lab?.newest ? state.notice : '';
+  return { ...state, lab, tabs, notice, problem: lab.phase === 'running' ? state.problem : '' };
 }
 
 /** Without a cluster, only the preferences of the user remain, and what the editor has said. */

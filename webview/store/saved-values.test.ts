@@ -14,23 +14,36 @@ const past = { kind: 'cluster-past', timeUs: 5 } as const;
 const step = { kind: 'step', number: 2, timeUs: 5, walk: undefined } as const;
 const place = { key: 'a', top: 3 };
 
-test.each<[unknown, object, number?]>([
-  [null, {}],
-  ['text', {}],
+test.each<[object, object]>([
   [{ goal: { at: 'live', timeUs: 5 } }, {}],
   [{ goal: { at: 'past', timeUs: '5' } }, {}],
-  [{ goal, step: 0, detail: 'story', root: 1 }, { subject: past }],
-  [{ goal, flowStep: '2' }, { subject: past }],
-  [{ goal, step: 2, followed: false }, { subject: past }],
-  [{ goal, flowStep: 2, root: '1' }, { subject: step }],
-  [{ goal, flowStep: 2, root: 1, showsSequence: true }, { subject: step, showsSequence: true }, 1],
+  [{ goal, step: 0, detail: 'story', root: 1 }, { goal }],
+  [{ goal, flowStep: '2' }, { goal }],
+  [{ goal, step: 2, followed: false }, { goal }],
+  [{ goal, flowStep: 2, root: '1' }, { goal }],
+  [
+    { goal, flowStep: 2, root: 1 },
+    { goal, flowStep: 2, root: 1 },
+  ],
+  [
+    { basis: 1, task: 2, place: 'a', request: { span: 1 }, film: { kind: 'box', toUs: 1 }, whatIf: { about: null } },
+    {},
+  ],
+])('from %j the view takes the past %j', (saved, expected) => {
+  expect(loadSaved(saved).past).toEqual({ showsEveryMessage: false, isExplained: false, ...expected });
+});
+
+test.each<[unknown, object]>([
+  [null, {}],
+  ['text', {}],
+  [{ showsSequence: true }, { showsSequence: true }],
   [{ selection: { kind: 'object', object: 7, component: 'a' } }, {}],
   [{ selection: { kind: 'component', component: 7, object: 'a' } }, {}],
   [
     { selection: { kind: 'component', component: 'a' } },
     { subject: { kind: 'component', component: 'a', scene: now } },
   ],
-  [{ goal, selection: { kind: 'object', object: 'a' } }, { subject: { kind: 'object', object: 'a', scene: past } }],
+  [{ goal, selection: { kind: 'object', object: 'a' } }, { subject: { kind: 'object', object: 'a', scene: now } }],
   [
     { selection: { kind: 'component', component: 'more' } },
     { subject: { kind: 'component', component: 'kube-controller-manager', scene: now } },
@@ -43,13 +56,17 @@ test.each<[unknown, object, number?]>([
   ],
   [{ scroll: { inspector: place, text: { key: 'a' } } }, {}],
   [{ scroll: { inspector: { top: 3 }, text: place } }, {}],
-])('from %j the view takes %j', (saved, part, root?: number) => {
-  expect(loadSaved(saved)).toStrictEqual({ part, ...(root !== undefined && { root }) });
+])('from %j the view takes %j', (saved, part) => {
+  expect(loadSaved(saved).part).toStrictEqual(part);
 });
 
 test('the view saves its instant, its step, its request and its preferences', () => {
-  const { scroll, tabs, drawing } = stateWith();
+  const { scroll, tabs, drawing, lab } = stateWith();
   const usual = {
+    basis: { newest: lab?.newest },
+    unfolded: 0,
+    showsEveryMessage: false,
+    isExplained: false,
     goal: { at: 'live' },
     flowStep: 0,
     levels: [],
@@ -60,8 +77,8 @@ test('the view saves its instant, its step, its request and its preferences', ()
     tabs,
     drawing,
   };
-  expect(toSaved(stateWith())).toStrictEqual(usual);
-  expect(toSaved(stateWith({}, { subject: step, episode: scaling, flow: scalingFlow }))).toStrictEqual({
+  expect(toSaved(stateWith())).toEqual(usual);
+  expect(toSaved(stateWith({}, { subject: step, episode: scaling, flow: scalingFlow }))).toEqual({
     ...usual,
     flowStep: 2,
     root: 1,

@@ -15,15 +15,15 @@ describe('the saved view', () => {
       goal,
       scroll: { inspector: { key: 'object pods/shop/web-1@5', top: 120 }, text: { key: 'text', top: 40 } },
     };
-    const { subject, scroll } = state;
-    expect(loadSaved(JSON.parse(JSON.stringify(toSaved(state)))).part).toMatchObject({ subject, scroll });
+    expect(loadSaved(JSON.parse(JSON.stringify(toSaved(state))))).toMatchObject({
+      part: { subject: { kind: 'object', object: 'pods/shop/web-1' }, scroll: state.scroll },
+      past: { goal },
+    });
   });
 
   it('restores the instant of an earlier version, which numbered other steps', () => {
-    expect(loadSaved({ step: 6, detail: 'story', prefersUpright: true, root: 4, goal })).toEqual({
-      part: { subject: { kind: 'cluster-past', timeUs: 5 } },
-    });
-    expect(loadSaved({ step: 0, followed: false, root: 4 })).toEqual({ part: {} });
+    const { past } = loadSaved({ step: 6, detail: 'story', prefersUpright: true, root: 4, goal });
+    expect([past.goal, past.flowStep, past.root]).toEqual([goal, undefined, undefined]);
   });
 
   it('leaves out values of a wrong type', () => {
@@ -32,8 +32,8 @@ describe('the saved view', () => {
       scroll: { inspector: { key: 1, top: 'far' } },
       goal: { at: 'past' },
     };
-    expect(loadSaved(wrong)).toEqual({ part: {} });
-    expect(loadSaved('nothing')).toEqual({ part: {} });
+    expect([loadSaved(wrong).part, loadSaved(wrong).past.goal]).toEqual([{}, undefined]);
+    expect(loadSaved('nothing').part).toEqual({});
   });
 });
 
@@ -55,9 +55,9 @@ describe('a view that 0.39.0 has saved', () => {
 
   it('has its step, its selection and its preferences', () => {
     expect(loadSaved(samples['a step with a selection'])).toMatchObject({
-      root: 1,
+      past: { root: 1, flowStep: 2 },
       part: {
-        subject: { kind: 'object', object: 'deployments/shop/web', scene: { kind: 'step', number: 2 } },
+        subject: { kind: 'object', object: 'deployments/shop/web' },
         tabs: { tab: 'cluster' },
         showsSequence: true,
         showsSystemPods: true,

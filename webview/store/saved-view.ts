@@ -1,31 +1,24 @@
 // Saves what the user chose and looked at, so that it is the same after the page was hidden or reloaded. The cluster is
 // not saved.
 import { migrateComponentName } from '../../lab-cluster/migrations/window-layout.ts';
-import type { Analogy, SpanId } from '../../lab-cluster/index.ts';
+import type { Analogy } from '../../lab-cluster/index.ts';
 import { analogies } from '../lesson/protocol.ts';
-import type { Scene, Subject } from '../subjects/registry.ts';
+import type { Subject } from '../subjects/registry.ts';
 import { areChoices } from './drawing-choices.ts';
 import type { EditorApi } from './host-link.ts';
-import { pictureOf, selectionOf, shownFlow } from './subject.ts';
+import { clusterNow } from './reduce-subject.ts';
+import { loadPast, type SavedPast, savedPast } from './saved-past.ts';
+import { selectionOf } from './subject.ts';
 import type { Scroll, ViewData } from './view-data.ts';
 import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
 import { migrateViewLevels } from '../../lab-cluster/migrations/view-levels.ts';
 import { loadLevels, type SavedLevel, savedLevels } from './saved-levels.ts';
 
-interface SavedView {
+interface SavedView extends SavedPast {
   readonly selection?:
     | { readonly kind: 'object'; readonly object: string }
     | { readonly kind: 'component'; readonly component: string };
-  /** The instant of the picture. */
-  readonly goal?: ViewData['goal'];
-  /**
-   * Number of the highlighted step, or 0. Earlier versions saved `step`, which counted other steps, so only their
-   * instant is restored.
-   */
-  readonly flowStep?: number;
-  /** The action of the replay. */
-  readonly root?: SpanId;
   readonly levels?: readonly SavedLevel[];
   readonly requestSearch?: string;
   readonly textView?: boolean;
@@ -40,13 +33,10 @@ interface SavedView {
 
 export function toSaved(state: ViewState): SavedView {
   const selection = selectionOf(state);
-  const flow = shownFlow(state);
   return {
     ...(selection?.kind === 'object' ? { selection: { kind: 'object', object: selection.object } } : {}),
     ...(selection?.kind === 'component' ? { selection: { kind: 'component', component: selection.component } } : {}),
-    goal: state.goal,
-    flowStep: pictureOf(state).step,
-    ...(flow !== undefined && { root: flow.root }),
+    ...savedPast(state),
     levels: savedLevels(state.levels),
     requestSearch: state.requestSearch,
     textView: state.textView,
@@ -59,22 +49,17 @@ export function toSaved(state: ViewState): SavedView {
   };
 }
 
-/** Leaves out every value of a wrong type. `root` is the request whose steps the user looked at. */
-export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; readonly root?: SpanId } {
-  if (typeof value !== 'object' || value === null) {
-    return { part: {} };
-  }
-  const saved: SavedView = migrateViewLevels(value);
+/** Leaves out every value of a wrong type. `part` can be shown at once, and `past` needs the running cluster. */
+export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; readonly past: SavedPast } {
+  const saved: SavedView = typeof value === 'object' && value !== null ? migrateViewLevels(value) : {};
   const levels = loadLevels(saved.levels);
-  const scene = sceneOf(saved);
-  const isStep = scene?.kind === 'step';
-  const subject = subjectOf(saved, scene);
+  const subject = subjectOf(saved);
   const part = {
     ...(subject === undefined ? {} : { subject }),
     ...(levels.length > 0 && { levels }),
     ...preferencesOf(saved),
   };
-  return isStep && typeof saved.root === 'number' ? { part, root: saved.root } : { part };
+  return { part, past: loadPast(saved) };
 }
 
 function preferencesOf(saved: SavedView): Partial<ViewState> {
@@ -92,25 +77,14 @@ function preferencesOf(saved: SavedView): Partial<ViewState> {
   };
 }
 
-/** Undefined if the view was live. */
-function sceneOf({ goal, flowStep: step }: SavedView): Scene | undefined {
-  if (goal?.at !== 'past' || typeof goal.timeUs !== 'number') {
-    return undefined;
-  }
-  const { timeUs } = goal;
-  const isStep = typeof step === 'number' && step > 0;
-  return isStep ? { kind: 'step', number: step, timeUs, walk: undefined } : { kind: 'cluster-past', timeUs };
-}
-
-function subjectOf({ selection }: SavedView, scene: Scene | undefined): Subject | undefined {
-  const behind = scene ?? { kind: 'cluster-now', problem: 0 };
+function subjectOf({ selection }: SavedView): Subject | undefined {
   if (selection?.kind === 'object' && typeof selection.object === 'string') {
-    return { kind: 'object', object: selection.object, scene: behind };
+    return { kind: 'object', object: selection.object, scene: clusterNow };
   }
   if (selection?.kind === 'component' && typeof selection.component === 'string') {
-    return { kind: 'component', component: migrateComponentName(selection.component), scene: behind };
+    return { kind: 'component', component: migrateComponentName(selection.component), scene: clusterNow };
   }
-  return scene;
+  return undefined;
 }
 
 function areTabs(tabs: SavedView['tabs']): tabs is ViewData['tabs'] {
@@ -125,12 +99,12 @@ function isScrolled(place: { readonly key: unknown; readonly top: unknown } | un
 const scrollPauseMs = 300;
 
 /** The page may be hidden at any moment, so each choice is saved at once. Only scrolling waits for a pause. */
-export function saveChanges(store: ViewStore, editor: EditorApi): void {
+export function saveChanges(store: ViewStore, editor: EditorApi, awaited: () => SavedPast | undefined): void {
   let saved = '';
   let scroll = store.state.scroll;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const save = (): void => {
-    const next = toSaved({ ...store.state, scroll });
+    const next = { ...toSaved({ ...store.state, scroll }), ...awaited() };
     const text = JSON.stringify(next);
     if (text === saved) return;
     saved = text;

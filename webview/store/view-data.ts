@@ -105,6 +105,8 @@ export interface ViewData extends StoredEditorState {
   readonly announcement: string;
   /** The last error, in one sentence; or empty. */
   readonly problem: string;
+  /** Why a reload has not brought back the same screen; or empty. It ends with the user's next action. */
+  readonly notice: string;
 }
 
 export type Switches = Partial<
@@ -158,6 +160,7 @@ export const initialData: ViewData = {
   scroll: { inspector: { key: '', top: 0 }, text: { key: '', top: 0 } },
   announcement: '',
   problem: '',
+  notice: '',
 };
 
 /** True from the moment at which the picture is asked to go to the past until a live picture has arrived. */

@@ -41,8 +41,11 @@ export interface Browser {
   readonly scrolls: string[];
 }
 
-/** Everything is undone when the test ends. */
+let closeBrowser: (() => void) | undefined;
+
+/** Everything is undone when the test ends, or when it opens the next page. */
 export function openBrowser(width = 1200, height = 800): Browser {
+  closeBrowser?.();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance'] });
   const browser = { motions: [], scrolls: [] as string[] };
   const listening = new AbortController();
@@ -71,14 +74,16 @@ export function openBrowser(width = 1200, height = 800): Browser {
     },
   });
   document.body.replaceWith(document.createElement('body'));
-  onTestFinished(() => {
+  closeBrowser = () => {
+    closeBrowser = undefined;
     document.body.remove();
     document.documentElement.append(document.createElement('body'));
     listening.abort();
     vi.restoreAllMocks();
     vi.useRealTimers();
     vi.unstubAllGlobals();
-  });
+  };
+  onTestFinished(() => closeBrowser?.());
   return browser;
 }
 

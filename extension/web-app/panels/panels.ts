@@ -123,22 +123,15 @@ export class Panels {
     });
   }
 
-  /**
-   * The tab and the selection outlast a reload. An instant of the past does not, because the continued cluster has a
-   * new history.
-   */
   #keepState(webview: FrameView): void {
     webview.state = this.#memory.get(VIEW_STATE);
-    webview.onState = () => {
-      const lasting = { ...(webview.state as object), goal: undefined, flowStep: undefined, root: undefined };
-      if (JSON.stringify(lasting) !== JSON.stringify(this.#memory.get(VIEW_STATE)))
-        void this.#memory.update(VIEW_STATE, lasting);
-    };
+    webview.onState = () => void this.#memory.update(VIEW_STATE, webview.state);
   }
 
-  /** As in VS Code, a view that was closed opens at its top level. Its preferences stay. */
+  /** As in VS Code, a view that was closed opens at its top level, and in the present. Its preferences stay. */
   #forgetLevels(): void {
-    void this.#memory.update(VIEW_STATE, { ...this.#memory.get<object>(VIEW_STATE), levels: [] });
+    const past = { goal: undefined, request: undefined, film: undefined, whatIf: undefined, isExplained: undefined };
+    void this.#memory.update(VIEW_STATE, { ...this.#memory.get<object>(VIEW_STATE), ...past, levels: [] });
   }
 
   /** The page without which the user could not go on. */

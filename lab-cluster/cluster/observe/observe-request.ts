@@ -62,6 +62,16 @@ export function keptWalk(cluster: Cluster, startUs: number, endUs: number): Comp
   return record && shownRecord(cluster, record);
 }
 
+/** The request with this span whose steps begin at `startUs`. The requests of one connection may share a span. */
+export function walkOfFlow(cluster: Cluster, span: number, startUs: number): CompleteWalk | undefined {
+  const { ofUsers, failed, newestFailed } = cluster.parts.packets.requests.records;
+  for (const record of [...ofUsers, ...failed, ...newestFailed]) {
+    const walk = record.first.walk.span === span ? shownRecord(cluster, record) : undefined;
+    if (walk?.flow?.startUs === startUs) return walk;
+  }
+  return undefined;
+}
+
 /** The newest failure of steady traffic whose way has this Service, route, workload or pod. */
 export function failedWalk(cluster: Cluster, object: string | undefined): CompleteWalk | undefined {
   const { packets, store } = cluster.parts;

@@ -28,7 +28,6 @@ import { endLesson } from './end-lesson.ts';
 import { kindNotes } from './kind-notes.ts';
 import { redo } from './redo.ts';
 import { undo } from './undo.ts';
-import { undoRestart } from './undo-restart.ts';
 import { goalDiagram } from './goal-diagram.ts';
 import { readLesson } from './read-lesson.ts';
 import { readPath } from './read-path.ts';
@@ -101,6 +100,7 @@ import { addLoad } from './add-load.ts';
 import { setTraffic } from './set-traffic.ts';
 import { runningTraffic } from './running-traffic.ts';
 import { setMachine } from './set-machine.ts';
+import { shownRequest } from './shown-request.ts';
 import { skip } from './skip.ts';
 import { smallCluster } from './small-cluster.ts';
 import { spans } from './spans.ts';
@@ -241,6 +241,7 @@ export const methods = [
   failedRequest,
   trafficFilm,
   filmedRequest,
+  shownRequest,
   fault,
   setFault,
   activeFaults,
@@ -292,7 +293,6 @@ export const methods = [
   packet,
   timeline,
   kindNotes,
-  undoRestart,
   goalDiagram,
   readLesson,
   readPath,

@@ -136,6 +136,12 @@ export class PastFolder implements SavedPast {
     return this.#saving;
   }
 
+  async recordingBytes(bookmark: number): Promise<number> {
+    const name = this.#entries.get(bookmark)?.timelines.at(-1) ?? '';
+    const sizes = new Map(await this.#store.sizes());
+    return (sizes.get(name) ?? 0) + (sizes.get(this.#timelines.get(name)?.start ?? '') ?? 0);
+  }
+
   readRecording(bookmark: number): SavedRecording {
     const name = this.#entries.get(bookmark)?.timelines.at(-1) ?? '';
     const timeline = this.#timelines.get(name);

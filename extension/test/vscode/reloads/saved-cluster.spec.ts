@@ -85,7 +85,7 @@ test('a bookmark and the time before a reload can be opened after it', async ({ 
   await ready.waitFor();
   await continueFrom(page, 'without extra');
   await codeLens(page, 'not in the cluster').first().waitFor();
-  await continueFrom(page, 'Before restart');
+  await continueFrom(page, 'Before return');
   await ready.waitFor();
 });
 

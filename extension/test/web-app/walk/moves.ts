@@ -2,7 +2,8 @@
 import { expect } from '@playwright/test';
 import { chooseAction } from '../../drive/cluster-page.ts';
 import { message, runCommand } from '../file-steps.ts';
-import { reloadWindow } from './same-screen.ts';
+import { expectSameAfterReload } from './same-screen.ts';
+import { expectTrueScreen } from './true-screen.ts';
 import { chip, run, soon, type Walk } from './walk.ts';
 
 type Move = (walk: Walk) => Promise<unknown>;
@@ -30,8 +31,9 @@ export const moves: Readonly<Record<string, Move>> = {
   'the legend': ({ tab }) => chooseAction(tab.cluster, 'Legend'),
   Back: back,
   'a reload of the window': async (walk) => {
-    if (walk.roll(3) === 0) await whatIf(walk);
-    await reloadWindow(walk);
+    await pick(walk, [whatIf, request, drag, replay, whatIfInBox, film, select, apply])(walk);
+    await expectTrueScreen(walk);
+    await expectSameAfterReload(walk);
   },
 };
 

@@ -1,7 +1,7 @@
 // Reloads the view's page or the whole window, and compares the screens before and after.
 import { expect } from '@playwright/test';
 import { ready, runCommand } from '../file-steps.ts';
-import { chip, noteCheck, run, soon, type Walk } from './walk.ts';
+import { noteCheck, run, soon, type Walk } from './walk.ts';
 
 /** What only the user changes. */
 interface Place {
@@ -22,21 +22,32 @@ interface Screen {
 }
 
 /** Covers the view with another tab and returns. As in VS Code, that unloads the page. */
-export async function expectSameAfterHiding(walk: Walk): Promise<void> {
+export function expectSameAfterHiding(walk: Walk): Promise<void> {
+  return expectSameAfter(walk, 'page', hideAndShow);
+}
+
+/** The cluster replays its history, unless that has become too long. */
+export function expectSameAfterReload(walk: Walk): Promise<void> {
+  return expectSameAfter(walk, 'window', reloadWindow);
+}
+
+/** `reload` returns false if the view has told the user that it can't show the same screen. */
+async function expectSameAfter(walk: Walk, what: string, reload: (walk: Walk) => Promise<boolean>): Promise<void> {
   await expect(walk.tab.cluster.locator('.in-picture[aria-busy=true]')).toHaveCount(0, soon);
   const { place } = await screenOf(walk);
+  const kind = `${what} reloads of ${nameOf(place)}`;
   const endMs = Date.now() + soon.timeout;
   for (;;) {
     const before = await screenOf(walk);
-    await hideAndShow(walk);
+    if (!(await reload(walk))) return;
     await expect.poll(async () => (await screenOf(walk)).place, { ...soon, message: 'the place' }).toEqual(place);
     const timeout = before.isLive ? 1200 : soon.timeout;
     try {
       await expect.poll(async () => (await screenOf(walk)).card, { ...soon, timeout }).toBe(before.card);
-      return noteCheck(walk, `reloads of ${nameOf(place)}`);
+      return noteCheck(walk, kind);
     } catch (error) {
       const { card } = await screenOf(walk);
-      if (card === before.card) return noteCheck(walk, `reloads of ${nameOf(place)}`);
+      if (card === before.card) return noteCheck(walk, kind);
       // The cluster may have moved on meanwhile. Then the card must survive a later reload.
       if (!before.isLive || Date.now() > endMs) throw error;
       noteCheck(walk, 'cards that changed during a reload');
@@ -45,32 +56,35 @@ export async function expectSameAfterHiding(walk: Walk): Promise<void> {
   }
 }
 
-/**
- * A reload of the window starts the cluster again from its stored objects, so its past is gone, with all steps and
- * requests. The view then shows the present, with the levels that need no past.
- */
-export async function reloadWindow(walk: Walk): Promise<void> {
+async function reloadWindow(walk: Walk): Promise<boolean> {
   const { tab } = walk;
-  const isLasting = (crumb: string) => /^(?:Application|Architecture|Legend|What if:|Deployment)/.test(crumb);
   const { trail } = (await screenOf(walk)).place;
-  const isTrial = trail.at(-1)?.startsWith('What if:') === true;
   // The browser stores the cluster and the view in the background.
   await run(walk, 'sleep 1');
   await tab.page.reload();
   await ready(tab);
+  // The view decides on its notice as soon as the cluster runs.
+  await run(walk, 'kubectl get namespace default -o name');
+  await tab.cluster.locator('.time-bar').waitFor();
+  const notice = tab.cluster.locator('.reload-notice');
+  if (!(await notice.isVisible())) return true;
+  await expect(notice).toContainText('history was too long');
+  await notice.getByRole('button').click();
+  const isLasting = (crumb: string) => /^(?:Application|Architecture|Legend|What if:|Deployment)/.test(crumb);
   const readTrail = async () => (await screenOf(walk)).place.trail;
-  await expect.poll(readTrail, { ...soon, message: 'the place after a reload' }).toEqual(trail.filter(isLasting));
-  await expect(chip(walk)).toHaveText(isTrial ? /A copy/ : /^\s*Now/, soon);
-  noteCheck(walk, 'reloads of the window');
+  await expect.poll(readTrail, { ...soon, message: 'the levels that need no past' }).toEqual(trail.filter(isLasting));
+  noteCheck(walk, 'window reloads after a long history');
+  return false;
 }
 
-async function hideAndShow({ tab }: Walk): Promise<void> {
+async function hideAndShow({ tab }: Walk): Promise<boolean> {
   const other = tab.page.getByRole('tab', { name: /^Events/ });
   if (await other.isVisible()) await other.click();
   else await runCommand(tab, 'Show Events');
   await tab.page.locator('iframe[data-view="kubelab.cluster"]').waitFor({ state: 'detached' });
   await tab.page.getByRole('tab', { name: 'Cluster view' }).click();
   await tab.cluster.locator('.time-bar').waitFor();
+  return true;
 }
 
 function screenOf({ tab }: Walk): Promise<Screen> {
@@ -79,7 +93,9 @@ function screenOf({ tab }: Walk): Promise<Screen> {
     const crumbs = panel.querySelectorAll('.trail :is(.crumb, .crumb-here b), [role=tab][aria-selected=true]');
     const clock = panel.querySelector('.clock-chip');
     const isPast = has('.time-bar.replay');
-    const card = panel.querySelector('.card')?.textContent ?? '';
+    const text = panel.querySelector('.card')?.textContent ?? '';
+    // After a reload of the window, a What if runs on a new copy, whose new pods get other names.
+    const card = has('.clock-chip.copy') ? text.replace(/(?<=web-\w+-)\w{5}\b/g, '…') : text;
     return {
       place: {
         trail: [...crumbs].map(({ textContent }) => textContent.trim()),

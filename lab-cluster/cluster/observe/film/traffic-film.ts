@@ -8,25 +8,23 @@ import { FilmRecorder } from './film-recorder.ts';
 const WINDOW_US = 60_000_000;
 const MAX_REQUESTS = 300;
 
-/** It shows the namespace of the newest request. Undefined if no request has ended in the last minute. */
-export function trafficFilm({ parts, nowUs, diagrams }: Cluster): Film | undefined {
-  const logged = [...parts.packets.requests.since(nowUs - WINDOW_US)];
+/** It shows the namespace of the newest request. Undefined if no request has ended in the minute before `toUs`. */
+export function trafficFilm({ parts, nowUs, diagrams }: Cluster, toUs = nowUs): Film | undefined {
+  const logged = [...parts.packets.requests.since(toUs - WINDOW_US)];
   const calls = new Set(logged.flatMap((request) => request.calls ?? []));
   const ends = new RequestEnds(parts.store, undefined);
   const namespaceOf = (request: LoggedRequest) =>
     (request.choice?.route?.key ?? ends.serviceOf(request))?.split('/')[0];
+  const hasEnded = ({ result }: LoggedRequest): boolean => result !== undefined && result.endUs <= toUs;
   const ended = logged.filter(
-    (each) => each.result !== undefined && each.origin !== 'assumed' && !each.isReplaced && !calls.has(each),
+    (each) => hasEnded(each) && each.origin !== 'assumed' && !each.isReplaced && !calls.has(each),
   );
   const namespace = ended.map(namespaceOf).findLast((each) => each !== undefined);
   const requests = ended.filter((request) => namespaceOf(request) === namespace).slice(-MAX_REQUESTS);
   const [first] = requests;
   if (namespace === undefined || first === undefined) return undefined;
   const seen = requests.map((request) => ({ request, isServed: request.result?.failure === '' }));
-  const footage = new FilmRecorder(parts, diagrams.looks.all).record(
-    { namespace, fromUs: first.startUs, toUs: nowUs },
-    seen,
-  );
+  const footage = new FilmRecorder(parts, diagrams.looks.all).record({ namespace, fromUs: first.startUs, toUs }, seen);
   const act = { ...footage, title: 'Your traffic', demand: '', pageBefore: undefined };
   return { acts: [{ ...act, event: { type: 'traffic' }, verdict: { type: 'unjudged' } }], pages: [], noun: undefined };
 }
