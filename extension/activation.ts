@@ -15,6 +15,7 @@ import { Leftovers } from './editor/lenses/leftovers.ts';
 import { createCodeLenses } from './editor/lenses/code-lens.ts';
 import { createDiagnostics } from './editor/diagnostics.ts';
 import { createFieldHelp } from './editor/field-help.ts';
+import { FileNotes } from './editor/file-notes.ts';
 import { LiveFiles } from './editor/live-files.ts';
 import { ManifestClient } from './editor/manifest-client.ts';
 import { createManifestKeys } from './editor/manifest-keys.ts';
@@ -111,6 +112,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     terminals,
     verdicts,
     sources,
+    notes: new FileNotes(() => app),
     projects: new ProjectWorker(shippedPath(extension, HOST_BUNDLE), kubernetes),
     namespaces: new CurrentNamespace(lab),
     debug: new DebugSupport(() => app, lab, manifests),
@@ -144,7 +146,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const selection: SharedSelection = new SharedSelection(app, explorer);
   clusterView.panel.serve(createPageApi(app));
   extension.subscriptions.push(
-    vscode.Disposable.from(sources, results, app.rejections, ...connectStore(lab, store, mapper)),
+    vscode.Disposable.from(sources, results, app.notes, app.rejections, ...connectStore(lab, store, mapper)),
     vscode.Disposable.from(lab, activities, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
     vscode.Disposable.from(
       columns,

@@ -67,6 +67,8 @@ export interface App {
   readonly projects: ProjectWorker;
   readonly manifests: Manifests;
   readonly warnings: WarningInputs;
+  /** The notes of Explain This File. */
+  readonly notes: { toggle(document: vscode.TextDocument): void; dispose(): void };
   readonly refusals: Refusals;
   readonly rejections: Rejections;
   readonly results: FolderResults;

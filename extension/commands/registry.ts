@@ -46,6 +46,7 @@ import { moreCommands } from './palette/more-commands.ts';
 import { applyChart } from './charts/apply-chart.ts';
 import { deletePod } from './objects/delete-pod.ts';
 import { explainField } from './manifests/explain-field.ts';
+import { explainFile } from './manifests/explain-file.ts';
 import { getPods } from './inspect/get-pods.ts';
 import { newManifestCommands } from './manifests/new-manifest.ts';
 import { showArchitecture } from './inspect/show-architecture.ts';
@@ -189,6 +190,7 @@ export const commands = registryOf([
   [deleteFile, 'nothing'],
   [validateFile, 'explanations'],
   [explainField, 'nothing'],
+  [explainFile, 'explanations'],
   [undoFileChanges, 'nothing'],
   [scale, 'nothing'],
   [editObject, 'nothing'],

@@ -26,6 +26,6 @@ export function hoverParts(
 }
 
 /** A sentence has the user's values in it, which must not become links, images or other Markdown. */
-function plainMarkdown(text: string): string {
+export function plainMarkdown(text: string): string {
   return text.replace(/[\\`*_[\]<>&~|$@]|:(?=\/\/)|(?<=www)\./g, '\\$&').replace(/\s+/g, ' ');
 }

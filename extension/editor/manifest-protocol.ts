@@ -10,7 +10,7 @@ import type {
 } from '../../lab-cluster/index.ts';
 import type { ManifestNames } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { JsonMap } from '../../lab-cluster/clients/kubectl/values.ts';
-import type { ExplainedField } from '../../lab-cluster/manifests/fields/field-types.ts';
+import type { ExplainedField, LineNote } from '../../lab-cluster/manifests/fields/field-types.ts';
 import type { Completions } from '../../lab-cluster/manifests/validation/assist/completion.ts';
 import type { Definition } from '../../lab-cluster/manifests/validation/assist/definition.ts';
 import type { LineField } from '../../lab-cluster/manifests/validation/assist/field-of-line.ts';
@@ -133,6 +133,7 @@ export interface ManifestMethods extends SearchMethods, SourceMethods, RefactorM
   help: { params: Position; result: Answer<FieldHelp | null> };
   /** Null unless the offset is on a field that has a sentence. */
   explainField: { params: Pick<Position, 'file' | 'text' | 'offset'>; result: ExplainedField | null };
+  notes: { params: Pick<Position, 'file' | 'text'>; result: readonly LineNote[] };
   complete: { params: Position; result: Answer<Completions> };
   definitions: { params: Position; result: Answer<readonly Definition[]> };
   /** Finds a field in the text of one object. */

@@ -136,8 +136,9 @@ function previewHandlers(
   };
 }
 
-function explainHandlers(texts: ExplainedTexts): Pick<Handlers, 'explainField'> {
+function explainHandlers(texts: ExplainedTexts): Pick<Handlers, 'explainField' | 'notes'> {
   return {
+    notes: ({ file, text }) => texts.of(file, text).notesOf(file),
     explainField({ file, text, offset }) {
       const field = texts.of(file, text).fieldAt(file, offset);
       return field !== undefined && field.start <= offset && offset <= field.end ? field : null;

@@ -72,6 +72,8 @@ const FORMATTERS = [
   'lab-cluster/pictures/sequence/texts.ts sentenceText',
   'lab-cluster/cluster/faults/report/steps.ts withoutStop',
   'lab-cluster/explain/view-model/run-output.ts withoutCounts',
+  'extension/editor/field-hover.ts plainMarkdown',
+  'extension/editor/file-notes.ts shortened',
   'webview/store/facts.ts withoutDefault',
   'lab-cluster/pictures/legend/short-names.ts withShortNames',
   'webview/frame/evidence.ts phrase',

@@ -16,7 +16,9 @@ export interface TextEditor {
   selection: Selection;
   readonly visibleRanges: readonly Range[];
   revealRange(range: Range): void;
-  setDecorations(type: unknown, ranges: readonly Range[]): void;
+  /** The texts after its lines, such as `6: Keep 3 pods running.`, for each type of decoration. */
+  readonly notes: Map<unknown, readonly string[]>;
+  setDecorations(type: unknown, places: readonly (Range | api.DecorationOptions)[]): void;
   edit(build: (edit: { setEndOfLine(eol: number): void }) => void): Promise<boolean>;
 }
 
@@ -134,7 +136,15 @@ export class Tabs {
   }
 
   readonly window = {
-    createTextEditorDecorationType: () => ({ dispose: () => this.#screen.show('the mark in the editor goes') }),
+    createTextEditorDecorationType: () => {
+      const type = {
+        dispose: (): void => {
+          for (const editor of this.visibleEditors) editor.notes.delete(type);
+          this.#screen.show('the mark in the editor goes');
+        },
+      };
+      return type;
+    },
     showTextDocument: async (
       source: Uri | TextDocument,
       placement: Placement = {},
@@ -202,10 +212,15 @@ export class Tabs {
             return created.group.viewColumn;
           },
           visibleRanges: [new Range(0, 0, VISIBLE_LINES - 1, 0)],
-          setDecorations: (_, ranges) =>
-            ranges.forEach(({ start, end }) =>
-              this.#screen.show(`${label} marks lines ${start.line + 1} to ${end.line + 1}`),
-            ),
+          notes: new Map(),
+          setDecorations: (type, places) => {
+            const notes: string[] = [];
+            for (const place of places)
+              if ('range' in place)
+                notes.push(`${place.range.end.line + 1}: ${place.renderOptions?.after?.contentText}`);
+              else this.#screen.show(`${label} marks lines ${place.start.line + 1} to ${place.end.line + 1}`);
+            created.editor?.notes.set(type, notes);
+          },
           revealRange: ({ start }) => this.#screen.show(`${label} scrolls to line ${start.line + 1}`),
           edit: (build) => later(() => (build({ setEndOfLine: (newEol) => document.edit([{ newEol }]) }), true)),
         },

@@ -60,6 +60,7 @@ export function editorPane(pane: Pane): TemplateResult {
         (tab) => tab,
         (tab) => tabName(pane, tab),
       )}</div>
+      ${notesToggle(pane)}
       <button class="tool" aria-label="Editor actions" aria-haspopup="menu" @click=${(event: Event) => showActions(pane, event)}>${icon('more')}</button>
       ${main && html`<button class="button primary" title="${MODIFIER}Enter" @click=${press}>${icon(main.icon)}${main.label}</button>`}
     </div>
@@ -81,6 +82,14 @@ function tabName({ tabs, activeTab, select, close }: Pane, tab: EditorTab): Temp
     ${isUnsaved ? html`<span class="unsaved-mark" role="img" aria-label="Unsaved changes" title="Unsaved changes"></span>` : undefined}
     <button class="tool" aria-label="Close ${label}" @click=${() => close(tab)}>${icon('close')}</button>
   </span>`;
+}
+
+function notesToggle({ host, activeTab: { editor, original } }: Pane): TemplateResult | undefined {
+  const { uri, languageId } = editor.document;
+  const isIn = (paths: string): boolean => host.holds(`resourcePath in kubelab.${paths}`, menuKeys(uri));
+  if (original !== undefined || languageId === 'json' || !isIn('manifestPaths')) return undefined;
+  const toggle = (): void => attempt(host, () => host.executeCommand('kubelab.explainFile', uri));
+  return html`<button class="tool notes-toggle" aria-label="Explain This File" title="Explain This File" aria-pressed=${isIn('explainedPaths')} @click=${toggle}>${icon('text')}</button>`;
 }
 
 function mainAction({

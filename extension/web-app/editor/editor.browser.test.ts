@@ -57,6 +57,30 @@ test('underlines, fixes, explains, completes and applies by keyboard', async ({ 
   expect(tab.errors).toEqual([]);
 });
 
+test('Explain This File shows notes that follow the typing, and the hover begins with a sentence', async ({
+  openPage,
+}) => {
+  const tab = await ready(openPage('#/playground'));
+  await openText(tab, 'notes.yaml', withTypo.replace('replcas', 'replicas'));
+  const toggle = tab.pane.getByRole('button', { name: 'Explain This File' });
+  const notes = tab.editor.locator('.line-note');
+  await expect(toggle).toHaveAttribute('aria-pressed', 'false');
+  await toggle.press('Enter');
+  await expect(toggle).toHaveAttribute('aria-pressed', 'true');
+  await notes.getByText('Keep 3 pods running.').waitFor();
+  await expectAccessible(tab);
+  await tab.editor.getByText('replicas', { exact: true }).click();
+  await tab.page.keyboard.press('End');
+  await tab.page.keyboard.type('0');
+  await notes.getByText('Keep 30 pods running.').waitFor();
+  await tab.page.keyboard.press('ControlOrMeta+i');
+  await expect(tab.pane.locator('.cm-tooltip-hover')).toHaveText(/^Deployment \S+ keeps 30 pods running/);
+  await toggle.click();
+  await expect(notes).toHaveCount(0);
+  expect(await tab.editorText()).toContain('  replicas: 30\n');
+  expect(tab.errors).toEqual([]);
+});
+
 test('finds and renames a Secret in a closed file, edits its value, and saves it from the cluster', async ({
   openPage,
 }) => {

@@ -32,6 +32,7 @@ import {
 } from './editor-context.ts';
 import { fieldHover } from './field-help.ts';
 import { showLenses } from './lenses.ts';
+import { lineNote } from './line-notes.ts';
 import { findReferences, goToDefinition, goToObject, renameSymbol } from './navigation.ts';
 import { Problems } from './problems.ts';
 
@@ -147,17 +148,18 @@ export class TextEditor {
     });
   }
 
-  /** The extension decorates only whole lines. */
-  setDecorations(type: DecorationType, ranges: readonly Range[]): void {
+  /** The extension decorates only whole lines, or puts a text after them. */
+  setDecorations(type: DecorationType, places: readonly (Range | api.DecorationOptions)[]): void {
     const { doc } = this.#view.state;
     const decoration = Decoration.line({ attributes: { style: type.style } });
-    const lines = ranges.flatMap(({ start, end }) =>
-      Array.from({ length: end.line - start.line + 1 }, (_, index) => start.line + index + 1),
-    );
+    const linesIn = ({ start, end }: Range) =>
+      Array.from({ length: end.line - start.line + 1 }, (_, index) => start.line + index + 1)
+        .filter((line) => line <= doc.lines)
+        .map((line) => decoration.range(doc.line(line).from));
     setLayer(
       this.#view,
       type,
-      lines.filter((line) => line <= doc.lines).map((line) => decoration.range(doc.line(line).from)),
+      places.flatMap((place) => ('range' in place ? lineNote(doc, place) : linesIn(place))),
     );
   }
 

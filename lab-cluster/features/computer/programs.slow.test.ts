@@ -51,7 +51,10 @@ describe('kubelab', () => {
   });
 
   test.each([
-    ['', 'why flow packet traffic machine component fault control-plane worker confirm test try what-if undo-files'],
+    [
+      '',
+      'why flow packet traffic machine component fault control-plane worker confirm explain test try what-if undo-files',
+    ],
     ['undo-files', ''],
     ['why', 'pod/web service/kubernetes service/web node/node-1 node/node-2'],
     ['why pod/web', ''],

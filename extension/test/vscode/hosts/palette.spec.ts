@@ -32,6 +32,19 @@ test('New Deployment opens a valid manifest, and Explain Field shows the hover o
   await shoot('explain-field');
 });
 
+test('Explain This File puts notes after the lines of a manifest', async ({ page, shoot }) => {
+  await runCommand(page, 'New Deployment', { prompt: 'What is its name?', text: 'bakery' });
+  await codeLens(page, 'Apply').first().waitFor();
+  await page.getByRole('button', { name: 'Explain This File' }).click();
+  // VS Code draws the text of a decoration with CSS.
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll('.view-line span')].some((span) =>
+      getComputedStyle(span, '::after').content.includes('names such as bakery-'),
+    ),
+  );
+  await shoot('explain-file');
+});
+
 test('without a cluster, Describe offers to start one, and then asks for its object', async ({ page, shoot }) => {
   await runCommand(page, 'Describe');
   await page.getByRole('button', { name: 'Start Cluster' }).last().click();
