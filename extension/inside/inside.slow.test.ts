@@ -50,7 +50,7 @@ test('a part shows its line in the file or the stored object, an image gets a dr
 
     const box = { kind: 'node', name: 'node-1' } as const;
     await sends(user, { type: 'noteBox', address: box });
-    await user.answers('Copy Link').runs('shareLink');
+    await user.answers('Copy Link to Cluster').runs('shareLink');
     await user.answers('Open Link').runs('openLink', /clipboard: (\S+)/.exec(user.transcript)?.[1]);
     expect(panelOf(user)?.received).toContainEqual({ type: 'showBox', box });
   }));

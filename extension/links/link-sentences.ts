@@ -1,8 +1,12 @@
 // What the user reads about a link that was made or opened. Pure.
+import { counted } from '../../lab-cluster/base/text/phrases.ts';
+import type { Link } from '../../lab-cluster/features/links/link-format.ts';
 import type { LinkOutcome } from '../../lab-cluster/features/links/run-link.ts';
+import { filesThatLookSecret } from '../../lab-cluster/features/links/secret-text.ts';
 import type { WrittenLink } from '../../lab-cluster/features/links/write-link.ts';
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import { clockOf, RELEASE, reopenedText } from '../../lab-cluster/index.ts';
+import type { Question } from '../notifications.ts';
 import { named } from '../terminal/sentences.ts';
 import type { MadeLink } from './link-support.ts';
 
@@ -12,7 +16,7 @@ const LONG_CHARACTERS = 16_000;
 const MAX_ADDRESS_CHARACTERS = 500_000;
 
 export function describeLink(
-  { fragment, instantUs, secrets, isExact, hasResult }: WrittenLink,
+  { fragment, instantUs, secrets, secretsOutsideFiles, isExact, hasResult }: WrittenLink,
   {
     files,
     commands,
@@ -20,8 +24,6 @@ export function describeLink(
     isPast,
   }: Record<'files' | 'commands' | 'leftOut', readonly string[]> & { readonly isPast: boolean },
 ): MadeLink {
-  const isTooLong = fragment.length > MAX_ADDRESS_CHARACTERS;
-  const length = `The link has ${fragment.length.toLocaleString('en')} characters.`;
   const warnings = [
     isPast &&
       'The picture shows the past, so the link leaves out everything that happened later. To share the present, click “To now” first.',
@@ -31,19 +33,57 @@ export function describeLink(
       'The history is too long for a link. It holds the objects, volumes and faults, and every process restarts.',
     !hasResult &&
       'The objects and volumes are too large for a link. It holds only the history, so a later release may open it differently. A session file keeps them.',
+  ].filter((warning) => warning !== false);
+  const summary = `The link opens this cluster at ${clockOf(instantUs)}, with ${contentText(files, commands)}.`;
+  const link = { scope: 'cluster', fragment, files, commands, summary, warnings, secretsOutsideFiles } as const;
+  return withCommonAdvice(link, leftOut);
+}
+
+export function describeFilesLink(fragment: string, texts: Link['files'], leftOut: readonly string[]): MadeLink {
+  const files = Object.keys(texts);
+  const secret = filesThatLookSecret(texts);
+  const summary = `The link opens ${counted(files.length, 'file')} beside a new, empty cluster.`;
+  const warnings =
+    secret.length === 0
+      ? []
+      : [`Anyone with the link can read its files, and there may be a Secret or a password in ${named(secret)}.`];
+  const link = { scope: 'files', fragment, files, commands: [], summary, warnings, secretsOutsideFiles: [] } as const;
+  return withCommonAdvice(link, leftOut);
+}
+
+/** Adds what both kinds of link say about missing files and about their length. */
+function withCommonAdvice(link: Omit<MadeLink, 'isTooLong'>, leftOut: readonly string[]): MadeLink {
+  const isLong = link.fragment.length > LONG_CHARACTERS;
+  const isTooLong = link.fragment.length > MAX_ADDRESS_CHARACTERS;
+  const length = `${link.fragment.length.toLocaleString('en')} characters`;
+  const warnings = [
+    ...link.warnings,
     leftOut.length > 0 &&
       `Left out as not found, passed through the shell, outside the terminal’s folder, hidden, binary, oddly named, too large or too many: ${named(leftOut)}.`,
-    fragment.length > LONG_CHARACTERS &&
-      `${length} ${isTooLong ? 'That is too long for a URL, so send it as a file.' : 'Chat or email apps may truncate it, so a file is safer.'}`,
+    isLong &&
+      `The link has ${length}. ${isTooLong ? 'That is too long for a URL, so send it as a file.' : 'Chat or email apps may truncate it, so a file is safer.'}`,
   ].filter((warning) => warning !== false);
-  const size = fragment.length > LONG_CHARACTERS ? '' : ` ${length} If an app truncates it, send it as a file.`;
-  const summary = `The link opens this cluster at ${clockOf(instantUs)}, with ${contentText(files, commands)}. Nothing is uploaded: the link itself holds all of it.${size}`;
-  return { fragment, files, commands, summary, warnings, isTooLong };
+  return { ...link, summary: isLong ? link.summary : `${link.summary} It has ${length}.`, warnings, isTooLong };
+}
+
+export const SCOPE_TITLES = { files: 'Only the files', cluster: 'The whole cluster' } as const;
+export const NOTHING_IS_UPLOADED = 'Nothing is uploaded: the link itself holds everything.';
+
+/** The question that the user must answer before they get a link with Secrets that its files don't show. */
+export function secretsQuestion({ secretsOutsideFiles: names }: MadeLink): Question {
+  const isOne = names.length === 1;
+  return {
+    message: `Share ${isOne ? 'Secret' : 'the Secrets'} ${named(names)} too?`,
+    detail: `${isOne ? 'This Secret has' : 'These Secrets have'} content that isn’t in the files you’re sharing. The link reveals it, along with any values that you’ve since changed or deleted.`,
+    action: isOne ? 'Share the Secret' : 'Share the Secrets',
+  };
 }
 
 export function contentText(files: readonly string[], commands: readonly string[]): string {
-  return `${files.length} ${files.length === 1 ? 'file' : 'files'} and ${commands.length} ${commands.length === 1 ? 'command' : 'commands'}`;
+  return `${counted(files.length, 'file')} and ${counted(commands.length, 'command')}`;
 }
+
+export const ONLY_FILES_OPENED = 'This link opens a new, empty cluster. None of its files have been applied yet.';
 
 export function openedText(
   outcome: LinkOutcome,

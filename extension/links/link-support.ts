@@ -9,7 +9,7 @@ export interface LinkSupport {
   /** VS Code's own unless the page replaces it. */
   screen: LinkScreen;
   /** Undefined if no cluster starts, or if the user cancels. */
-  make(): Promise<MadeLink | undefined>;
+  make(): Promise<MadeLinks | undefined>;
   /**
    * Takes an address, or the URI of a file with one. Without either, it asks. Resolves to true if the link's cluster
    * runs.
@@ -30,7 +30,7 @@ export interface LinkScreen {
   readonly isPlayground: boolean;
   /** An embedded page has no other cluster to return to. */
   readonly isEmbedded: boolean;
-  offer(link: MadeLink): Promise<void>;
+  offer(links: MadeLinks): Promise<void>;
   /** Shows the picture, the files and a terminal of an opened link. */
   show(folder: vscode.Uri, file: vscode.Uri | undefined): Promise<void>;
   /** Shows the user's own cluster again, or whatever they saw before the link if they have none. */
@@ -41,13 +41,20 @@ export interface LinkScreen {
   showEnded?(): Promise<void>;
 }
 
+/** The links that Share offers, with the shorter one first. */
+export type MadeLinks = readonly [MadeLink, ...MadeLink[]];
+
 export interface MadeLink {
+  /** A link to the cluster has the files too. */
+  readonly scope: 'files' | 'cluster';
   readonly fragment: string;
   readonly files: readonly string[];
   readonly commands: readonly string[];
   /** A sentence about its content. */
   readonly summary: string;
   readonly warnings: readonly string[];
+  /** The user must agree to share these Secrets, because the files don't show their content. */
+  readonly secretsOutsideFiles: readonly string[];
   /** Only a file can hold it. */
   readonly isTooLong: boolean;
 }

@@ -49,7 +49,7 @@ test('a link takes only the files that its commands name, and opens from a file'
         'kubectl kustomize ./prod/; helm template secrets chart; kubectl diff --filename=more; kubectl logs -f secrets',
       );
       await user.waits(1);
-      await user.answers('Copy Link').runs('shareLink');
+      await user.answers('Copy Link to Cluster', 'Share the Secret').runs('shareLink');
       expect(user.transcript).toMatch(
         /Files: base.a.yaml, base.kustomization.yaml, chart.Chart.yaml, chart.templates.a.tpl, more.b.yaml, paint.yaml, prod.kustomization.yaml$/m,
       );
@@ -64,10 +64,44 @@ test('a link takes only the files that its commands name, and opens from a file'
   );
 });
 
+test('a link with only the sample file is short, holds nothing of the cluster, and opens drawn but not applied', () => {
+  const sample = { 'first-app.yaml': readFileSync('walkthroughs/samples/first-app.yaml', 'utf8') };
+  return withUser({ files: sample }, async (user) => {
+    await user.runs('applyFile', user.uri('first-app.yaml'));
+    await user.runs('openKubelabTerminal');
+    await user.types('kubectl create secret generic db --from-literal=password=hunter2');
+    await user.waits(1);
+    await user.answers('Copy Link to Files').runs('shareLink');
+    const address = /clipboard: (\S+)/.exec(user.transcript)?.[1] ?? '';
+    expect(address.length).toBeLessThan(700);
+    expect(readLink(address)).toEqual({ options: expect.any(Object), files: sample, commands: [] });
+    await user.answers('Open Link').runs('openLink', address);
+    expect(user.transcript).toContain('None of its files have been applied yet');
+    expect(user.editor.document.getText()).toBe(sample['first-app.yaml']);
+    expect(user.app.clusterView.previews.isOpen).toBe(true);
+    expect(await user.get('/apis/apps/v1/namespaces/default/deployments')).toMatchObject({ items: [] });
+    await user.runs('leaveLink');
+    expect(user.app.clusterView.previews.isOpen).toBe(false);
+  });
+});
+
+test.each(['Copy Link to Cluster', 'Save Link to Cluster'])(
+  '"%s" gives no link until the user agrees to share a Secret that is in no file',
+  (button) =>
+    withUser({}, async (user) => {
+      await user.runs('openKubelabTerminal');
+      await user.types('kubectl create secret generic db --from-literal=password=hunter2');
+      await user.waits(1);
+      await user.answers(button).runs('shareLink');
+      expect(user.transcript).toContain('Share Secret default/db too?');
+      expect(user.transcript).not.toMatch(/clipboard:|Save the link/);
+    }),
+);
+
 test('a link lacks an undone command with its file, and has both again after Redo', () =>
   withUser({ files }, async (user) => {
     const shared = async () => {
-      await user.answers('Copy Link').runs('shareLink');
+      await user.answers('Copy Link to Cluster').runs('shareLink');
       const address = [...user.transcript.matchAll(/clipboard: (\S+)/g)].at(-1)?.[1] ?? '';
       const link = readLink(address);
       return { commands: link.commands, files: Object.keys(link.files) };
@@ -88,7 +122,7 @@ test('a link follows the working folder of the shell, and names a file that it c
       await user.runs('openKubelabTerminal');
       for (const line of ['cd ~/*/k8s', 'cd missing', 'kubectl apply -f . -f gone.yaml']) await user.types(line);
       await user.waits(1);
-      await user.answers('Copy Link').runs('shareLink');
+      await user.answers('Copy Link to Cluster').runs('shareLink');
       expect(user.transcript).toMatch(/too many: k8s.gone.yaml\..*Files: k8s.a.yaml, web.paint.yaml$/ms);
     },
   ));
@@ -98,10 +132,10 @@ test('a link takes the files that reach kubectl through a pipe, and no others th
     await user.runs('openKubelabTerminal');
     await user.types('wc -l *.yaml; cat k8s/*.yaml | kubectl apply -f -');
     await user.waits(1);
-    await user.answers('Copy Link').runs('shareLink');
+    await user.answers('Copy Link to Cluster').runs('shareLink');
     expect(user.transcript).toMatch(/Files: k8s.a.yaml, k8s.b.yaml$/m);
     await user.answers('Open Link').runs('openLink', /clipboard: (\S+)/.exec(user.transcript)?.[1]);
-    await user.answers('Copy Link').runs('shareLink');
+    await user.answers('Copy Link to Cluster').runs('shareLink');
     expect(user.transcript.match(/Files: k8s.a.yaml, k8s.b.yaml$/gm)).toHaveLength(2);
   }));
 
@@ -113,7 +147,7 @@ test('a link leaves out the file of a command that a rewind has taken back', () 
     await user.types('kubectl create --dry-run=client -f private.yaml; sleep 10');
     await user.waits(20);
     await user.runs('rewind', { timeUs: Number(user.app.lab.state?.timeUs) - 15_000_000 });
-    await user.answers('Copy Link').runs('shareLink');
+    await user.answers('Copy Link to Cluster').runs('shareLink');
     expect(user.transcript).toMatch(/Files: paint.yaml$/m);
   }));
 
@@ -131,7 +165,7 @@ test('a link takes a visible manifest of a large workspace, and names the manife
           viewColumn: 2,
         }),
       );
-      await user.answers('Copy Link').runs('shareLink');
+      await user.answers('Copy Link to Cluster').runs('shareLink');
       expect(user.transcript).toMatch(/too many: deep\/applied.yaml, Untitled-1\..*Files: deep\/shown.yaml/s);
     },
   );
@@ -149,7 +183,7 @@ test('a link names the folders, charts and bases that lie beyond the first 2,000
   return withUser({ files: { ...early, ...many, ...late } }, async (user) => {
     await user.runs('openKubelabTerminal');
     await user.types('kubectl diff -f web/k8s; helm template secrets chart; kubectl kustomize app; ls many');
-    await user.answers('Copy Link').runs('shareLink');
+    await user.answers('Copy Link to Cluster').runs('shareLink');
     expect(user.transcript).toContain('too many: files in web/k8s/, files in chart/, files in shared/.');
   });
 });
@@ -169,7 +203,7 @@ test.each([
     ] as const;
     for (const message of messages) await user.does('looks back', () => callFromPage(user, message));
     await user.waits(1);
-    await user.answers('Copy Link').runs('shareLink');
+    await user.answers('Copy Link to Cluster').runs('shareLink');
     expect(user.transcript).toMatch(new RegExp(expected, 's'));
   }),
 );
@@ -287,7 +321,14 @@ test.each([
   [16_001, [expect.stringContaining('a file is safer')], false],
   [500_001, [expect.stringContaining('send it as a file')], true],
 ])('a link of %i characters gets the right advice', (length, warnings, isTooLong) => {
-  const written = { fragment: 'x'.repeat(length), instantUs: 0, secrets: [], isExact: true, hasResult: true };
+  const written = {
+    fragment: 'x'.repeat(length),
+    instantUs: 0,
+    secrets: [],
+    secretsOutsideFiles: [],
+    isExact: true,
+    hasResult: true,
+  };
   expect(describeLink(written, { files: [], commands: [], leftOut: [], isPast: false })).toMatchObject({
     warnings,
     isTooLong,

@@ -2,7 +2,7 @@
 import { host } from '#host';
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { type Link, LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
-import { MAX_LINK_CHARACTERS, readLink, TOO_LONG } from '../../lab-cluster/features/links/link-text.ts';
+import { fragmentOf, MAX_LINK_CHARACTERS, readLink, TOO_LONG } from '../../lab-cluster/features/links/link-text.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { LearnerFiles } from '../lessons/learner-files.ts';
 import type { App } from '../app.ts';
@@ -12,8 +12,8 @@ import { withReplay } from '../time/travel.ts';
 import { vscode } from '../vscode.ts';
 import { createEditorScreen } from './editor-screen.ts';
 import { allowedFiles, checkFileNames, filesToShare } from './link-files.ts';
-import { describeLink, openedText, printable } from './link-sentences.ts';
-import type { LinkScreen, LinkSupport, MadeLink } from './link-support.ts';
+import { describeFilesLink, describeLink, ONLY_FILES_OPENED, openedText, printable } from './link-sentences.ts';
+import type { LinkScreen, LinkSupport, MadeLink, MadeLinks } from './link-support.ts';
 import { LinkVisit } from './link-visit.ts';
 
 const filters = { 'Kubelab links': ['kubelab-link'] };
@@ -30,7 +30,7 @@ export class Links implements LinkSupport {
     app.extension.subscriptions.push(this.#visit);
   }
 
-  async make(): Promise<MadeLink | undefined> {
+  async make(): Promise<MadeLinks | undefined> {
     const app = this.#app;
     if (!(await app.ensureCluster())) return undefined;
     const { heldUs: timeUs, box } = app.clusterView.shown;
@@ -39,18 +39,22 @@ export class Links implements LinkSupport {
     const used = { commands: work.commands.filter(isShared), paths: work.paths.filter(isShared) };
     const commands = used.commands.map(({ line }) => line.slice(0, LINK_LIMITS.commandCharacters));
     const { leftOut, ...files } = await filesToShare(app, used, this.screen);
+    const paths = Object.keys(files.files);
+    let ofFiles: MadeLink | undefined;
     try {
+      if (paths.length > 0) ofFiles = describeFilesLink(this.#fragmentWith(files), files.files, leftOut);
       const written = await withReplay(
         app,
         'Creating the link',
         app.lab.call('makeLink', { ...files, commands, ...(box && { box }), ...(timeUs !== undefined && { timeUs }) }),
       );
-      return (
-        written &&
-        describeLink(written, { files: Object.keys(files.files), commands, leftOut, isPast: timeUs !== undefined })
-      );
+      if (written === undefined) return undefined;
+      const ofCluster = describeLink(written, { files: paths, commands, leftOut, isPast: timeUs !== undefined });
+      return ofFiles === undefined ? [ofCluster] : [ofFiles, ofCluster];
     } catch (error) {
-      throw new Error(`The link cannot be created: ${textOf(error)}.`);
+      if (ofFiles === undefined) throw new Error(`The link cannot be created: ${textOf(error)}.`);
+      const warning = `A link to the whole cluster cannot be created: ${textOf(error)}.`;
+      return [{ ...ofFiles, warnings: [warning, ...ofFiles.warnings] }];
     }
   }
 
@@ -88,6 +92,13 @@ export class Links implements LinkSupport {
     if (uri !== undefined) await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(`${address}\n`));
   }
 
+  /** The link names the version of Kubernetes, because another version may reject the same files. */
+  #fragmentWith(files: Pick<Link, 'files' | 'open'>): string {
+    const { minor: kubernetes, featureGates } = this.#app.lab.state?.kubernetes ?? {};
+    const options = { ...(kubernetes && { kubernetes }), ...(featureGates && { featureGates }) };
+    return fragmentOf({ options, ...files, commands: [] });
+  }
+
   async #open(address: string): Promise<boolean> {
     const link = readLink(address);
     checkFileNames(link.files);
@@ -104,11 +115,16 @@ export class Links implements LinkSupport {
     const commands = link.commands.map((line) => ({ line, timeUs: 0 }));
     const paths = Object.keys(link.files).map((path) => ({ path, folders: 'none' as const }));
     app.work.replace({ commands, paths: [{ folder: host.uriOf(files.folder), paths, timeUs: 0 }] });
-    const { text, isWarning } = openedText(outcome, app.lab.state);
+    const hasOnlyFiles = outcome.type === 'script' && commands.length === 0 && paths.length > 0;
+    const { text, isWarning } = hasOnlyFiles
+      ? { text: ONLY_FILES_OPENED, isWarning: false }
+      : openedText(outcome, app.lab.state);
     const printed = outcome.type === 'script' ? [printable(outcome.output)] : [];
     app.log('', '# A shared link', ...link.commands.map((line) => `$ ${printable(line)}`), ...printed, text);
     await this.#show(files, link, { text, isWarning });
     if (link.box !== undefined) app.clusterView.showBox(link.box);
+    const manifest = hasOnlyFiles ? firstManifest(link, files) : undefined;
+    if (manifest !== undefined) await vscode.commands.executeCommand('kubelab.previewApplication', manifest);
   }
 
   async #show(
@@ -117,9 +133,7 @@ export class Links implements LinkSupport {
     { text, isWarning }: ReturnType<typeof openedText>,
   ): Promise<void> {
     const app = this.#app;
-    // Another extension may run what other types of files say.
-    const first = [link.open ?? '', ...Object.keys(link.files)].find((name) => /\.ya?ml$/.test(name));
-    await this.screen.show(host.uriOf(files.folder), first === undefined ? undefined : host.uriOf(files.pathOf(first)));
+    await this.screen.show(host.uriOf(files.folder), firstManifest(link, files));
     const buttons = [
       ...(app.lab.state?.paused === true ? ['Resume'] : []),
       ...(link.commands.length > 0 ? ['Show Its Commands'] : []),
@@ -129,6 +143,12 @@ export class Links implements LinkSupport {
       else if (choice !== undefined) app.showLog();
     });
   }
+}
+
+/** Only a YAML file opens by itself, because another extension may run what other types of files say. */
+function firstManifest(link: Pick<Link, 'open' | 'files'>, files: LearnerFiles): vscode.Uri | undefined {
+  const first = [link.open ?? '', ...Object.keys(link.files)].find((name) => /\.ya?ml$/.test(name));
+  return first === undefined ? undefined : host.uriOf(files.pathOf(first));
 }
 
 async function askForLink(): Promise<string | vscode.Uri | undefined> {

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { serveSite } from '../../scripts/lib/local-site.mjs';
 import { axeFindings } from '../test/drive/lesson.ts';
 import type { PageTab } from '../test/web-app/driver.ts';
-import { button, message, ready, runCommand } from '../test/web-app/file-steps.ts';
+import { button, message, ready, runCommand, shareCluster } from '../test/web-app/file-steps.ts';
 import { onTestFinished, test } from '../test/web-app/page-tests.ts';
 import { chooseTheme, LESSON_1, untilAddress } from '../test/web-app/window.ts';
 import { embedSnippet } from './embed/embedded.ts';
@@ -96,7 +96,7 @@ test('a shared and an embedded link open at their box and moment', async ({ open
   await rail.press('ArrowLeft');
   await tab.cluster.getByRole('img', { name: /^Pod web.* ContainerCreating/ }).waitFor();
   const shared = await partsIn(tab.cluster);
-  await button(tab, 'Share').click();
+  await shareCluster(tab);
   const link = await tab.page.getByRole('textbox', { name: 'The link' }).inputValue();
   await tab.page.keyboard.press('Escape');
   await tab.page.goto(link);

@@ -21,7 +21,7 @@ export const links: SuiteTest = {
           .open(linkWith({ files: { 'a.yaml': text }, commands: ['kubectl apply -f a.yaml'], instantUs: 20e6 })),
       );
       assert.ok(vscode.window.visibleTextEditors.some(({ document }) => document.getText() === text));
-      const made = await app.links().make();
+      const made = (await app.links().make())?.find(({ scope }) => scope === 'cluster');
       assert.deepEqual(made?.files, ['a.yaml']);
       assert.ok(await app.links().open(made?.fragment));
       assert.deepEqual([lab.state?.timeUs, lab.state?.paused, await statusOfObject()], [20e6, true, 200]);

@@ -68,3 +68,10 @@ export async function downloaded(
   const [file] = await Promise.all([page.waitForEvent('download'), start()]);
   return { name: file.suggestedFilename(), text: readFileSync(await file.path(), 'utf8') };
 }
+
+/** Opens Share, and chooses the link to the whole cluster. Without files, that is the only link. */
+export async function shareCluster(tab: PageTab): Promise<void> {
+  await button(tab, 'Share').click();
+  await tab.page.getByRole('dialog', { name: 'Share as a link' }).waitFor();
+  for (const choice of await tab.page.getByRole('radio', { name: 'The whole cluster' }).all()) await choice.check();
+}

@@ -29,7 +29,7 @@ export function addLinks(
   links.screen = {
     isPlayground: true,
     isEmbedded: isEmbedded(),
-    offer: (link) => offer(link, links),
+    offer: (made) => offer(made, links),
     show: (folder, file) => places.showLink(folder, file),
     showEarlier: () => places.showAgain(),
     toPlayground: (from) => places.toPlayground(from),

@@ -5,7 +5,7 @@ import { createRng } from '../../../lab-cluster/base/sim/rng.ts';
 import { readSession } from '../../../lab-cluster/cluster/time/session-format.ts';
 import { readLink } from '../../../lab-cluster/features/links/link-text.ts';
 import { recordSession } from '../../../lab-cluster/testing/sessions/random-session.ts';
-import { button } from '../../test/web-app/file-steps.ts';
+import { shareCluster } from '../../test/web-app/file-steps.ts';
 import { test } from '../../test/web-app/page-tests.ts';
 import { sampleSeeds } from '../../../lab-cluster/testing/slice.ts';
 
@@ -48,7 +48,7 @@ for (const seed of seeds) {
     expect(stateOf(await tab.page.evaluate('readCluster()'))).toEqual(
       stateOf((await lab.call('saveSessionFile', null)).text),
     );
-    await button(tab, 'Share').click();
+    await shareCluster(tab);
     const again = readLink(await tab.page.getByRole('textbox', { name: 'The link' }).inputValue());
     expect([again.files, again.commands, tab.errors]).toEqual([files, work.commands, []]);
   });

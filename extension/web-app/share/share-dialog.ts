@@ -2,8 +2,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { icon } from '../../../webview/theme/icons.ts';
 import { configuredPage, editorAddress } from '../../links/addresses.ts';
-import { printable } from '../../links/link-sentences.ts';
-import type { LinkSupport, MadeLink } from '../../links/link-support.ts';
+import { NOTHING_IS_UPLOADED, printable, SCOPE_TITLES, secretsQuestion } from '../../links/link-sentences.ts';
+import type { LinkSupport, MadeLink, MadeLinks } from '../../links/link-support.ts';
+import type { Question } from '../../notifications.ts';
 import { clipboard } from '../dialogs/clipboard.ts';
 import { showDialog } from '../dialogs/dialog.ts';
 import { servedAddress } from '../early/address.ts';
@@ -12,13 +13,24 @@ import './share.css';
 
 /** Browsers on Windows pass no longer address to another program. */
 const MAX_EDITOR_ADDRESS = 2000;
+const SCOPE_HINTS = {
+  files: 'A short link to your manifests',
+  cluster: 'Objects, history and files',
+} as const;
 
-export async function offerLink(link: MadeLink, links: LinkSupport): Promise<void> {
-  const page = configuredPage() ?? servedAddress() ?? 'kubelab.html';
-  const isOnServer = page.startsWith('http');
-  const address = `${isOnServer ? page : 'kubelab.html'}#${link.fragment}`;
+export async function offerLink(offered: MadeLinks, links: LinkSupport): Promise<void> {
+  const configured = configuredPage() ?? servedAddress();
+  const page = configured ?? 'kubelab.html';
+  const address = (): string => `${page}#${link.fragment}`;
+  let [link] = offered;
+  let sharesSecrets = false;
   let copied = '';
   const content = (close: (wish?: 'file') => void, redraw: () => void): TemplateResult => {
+    const update = (change: () => unknown) => (): void => {
+      change();
+      copied = '';
+      redraw();
+    };
     const copy = async (what: string, text: string): Promise<void> => {
       await clipboard.writeText(text);
       copied = `The ${what} was copied.`;
@@ -33,21 +45,36 @@ export async function offerLink(link: MadeLink, links: LinkSupport): Promise<voi
       <p class="muted">The frame starts when clicked, and leaves the reader’s saved work alone.</p>
       ${row('HTML', embedSnippet(page, link.fragment), '')}
     </details>`;
-    return html`<p>${link.summary}</p>
+    const choice = (each: MadeLink): TemplateResult => html`<label>
+      <input type="radio" name="scope" .checked=${each === link} @change=${update(() => (link = each))} />
+      <span><b>${SCOPE_TITLES[each.scope]}</b><span class="muted">${SCOPE_HINTS[each.scope]}</span></span>
+    </label>`;
+    const consent = ({ message, detail, action }: Question): TemplateResult => html`<div class="share-consent">
+      <p id="secrets-question"><b>${message}</b> ${detail}</p>
+      <label><input type="checkbox" aria-describedby="secrets-question" .checked=${sharesSecrets} @change=${update(() => (sharesSecrets = !sharesSecrets))} />${action}</label>
+    </div>`;
+    const needsConsent = link.secretsOutsideFiles.length > 0;
+    const isAllowed = sharesSecrets || !needsConsent;
+    const isShown = isAllowed && !link.isTooLong;
+    return html`${offered.length > 1 ? html`<div class="share-scopes" role="radiogroup" aria-label="What to share">${offered.map(choice)}</div>` : nothing}
+      <p>${link.summary} ${NOTHING_IS_UPLOADED}</p>
       ${link.warnings.map((warning) => html`<p class="share-warning" role="alert">${icon('warning', 'warn')}<span>${warning}</span></p>`)}
-      ${link.isTooLong ? nothing : row('link', address, 'primary')}
-      ${isOnServer ? nothing : html`<p class="muted">This page is a file, so the reader pastes the link: <kbd>F1</kbd>, then “Open a Link”.</p>`}
-      ${list('Files', link.files)} ${list('Commands', link.commands)} ${isOnServer && !link.isTooLong ? embed() : nothing}
+      ${needsConsent ? consent(secretsQuestion(link)) : nothing}
+      ${isShown ? row('link', address(), 'primary') : nothing}
+      ${configured === undefined ? html`<p class="muted">This page is a file, so the reader pastes the link: <kbd>F1</kbd>, then “Open a Link”.</p>` : nothing}
+      ${list('Files', link.files)} ${list('Commands', link.commands)} ${configured !== undefined && isShown ? embed() : nothing}
       <div class="buttons">
         <span class="muted grow" role="status">${copied}</span>
-        <button class="button ${link.isTooLong ? 'primary' : ''}" title="The reader opens it with F1, “Open a Link”" @click=${() => close('file')}>Save as file</button>
+        <button class="button ${link.isTooLong ? 'primary' : ''}" ?disabled=${!isAllowed} title="The reader opens it with F1, “Open a Link”" @click=${() => close('file')}>Save as file</button>
         <button class="button" @click=${() => close()}>Close</button>
       </div>`;
   };
-  if ((await showDialog('Share this cluster', content, { kind: 'share' })) === 'file') await links.saveAsFile(address);
+  if ((await showDialog('Share as a link', content, { kind: 'share' })) === 'file') await links.saveAsFile(address());
 }
 
-export async function offerForEditor({ fragment, isTooLong }: MadeLink, links: LinkSupport): Promise<void> {
+/** The user takes their own work to VS Code, so this uses the link that holds the most. */
+export async function offerForEditor(offered: MadeLinks, links: LinkSupport): Promise<void> {
+  const { scope, fragment, isTooLong } = offered.at(-1) ?? offered[0];
   const address = `${editorAddress()}#${fragment}`;
   const isPassed = address.length <= MAX_EDITOR_ADDRESS;
   const how = isTooLong
@@ -55,7 +82,7 @@ export async function offerForEditor({ fragment, isTooLong }: MadeLink, links: L
     : `The button also copies the link. ${isPassed ? '' : 'Paste it when VS Code asks for it. '}If VS Code does not open, run “Kubelab: More Commands… > Open a Link” there.`;
   const button = html`<a class="button primary" autofocus href=${isPassed ? address : editorAddress()} @click=${() => clipboard.writeText(address)}>Open VS Code</a>`;
   const content = (close: (wish?: 'file') => void): TemplateResult => html`
-    <p>VS Code opens a copy of this cluster with its files. It needs the extension Learning Lab for Kubernetes.</p>
+    <p>VS Code opens a copy of ${scope === 'cluster' ? 'this cluster with its files' : 'your files, because this cluster doesn’t fit in a link'}. It needs the extension Learning Lab for Kubernetes.</p>
     <p class="muted">${how}</p>
     <div class="buttons">
       <button class="button" @click=${() => close()}>Close</button>

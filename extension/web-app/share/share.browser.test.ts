@@ -21,6 +21,7 @@ import {
   ready,
   runCommand,
   upload,
+  shareCluster,
 } from '../../test/web-app/file-steps.ts';
 import { onTestFinished, test } from '../../test/web-app/page-tests.ts';
 import { LESSON_1, untilAddress } from '../../test/web-app/window.ts';
@@ -39,14 +40,24 @@ async function expectObject(tab: PageTab, name: string): Promise<void> {
   await tab.untilTerminalShows(`found ${name.split('/')[1]}`);
 }
 
-test('Share warns of a Secret, and its file opens the cluster', async ({ openPage, site }) => {
+test('Share offers the files first, asks before it shares a Secret, and its file opens the cluster', async ({
+  openPage,
+  site,
+}) => {
   const tab = await ready(openPage('#/playground', { colorScheme: 'dark' }));
   await tab.apply();
   await tab.type('kubectl create secret generic db; kubectl wait --for=condition=Available deploy --all');
   await tab.untilTerminalShows(/condition met.*\$/);
   await button(tab, 'Share').click();
+  const field = tab.page.getByRole('textbox', { name: 'The link' });
+  const short = await field.inputValue();
+  expect([short.length < 700, Object.keys(readLink(short).files)]).toEqual([true, ['first-app.yaml']]);
+  await shoot(tab, 'share-files');
+  await tab.page.getByRole('radio', { name: 'Only the files' }).press('ArrowRight');
   expect(await tab.page.locator('.share-warning').first().textContent()).toContain('Secret default/db');
-  await tab.page.keyboard.press('Enter');
+  expect([await field.count(), await button(tab, 'Save as file').isDisabled()]).toEqual([0, true]);
+  await shoot(tab, 'share-secret');
+  for (const key of ['Tab', 'Space', 'Tab', 'Tab', 'Enter']) await tab.page.keyboard.press(key);
   await tab.page.getByText('The link was copied.').waitFor();
   for (const summary of await tab.page.locator('.share summary').all()) await summary.press('Enter');
   await shoot(tab, 'share');
@@ -199,7 +210,7 @@ test('markup in names, labels, images, logs, files and commands stays text', asy
   }
   await page.getByRole('tab', { name: 'Resources' }).click();
   await runCommand(tab, 'Show the Output');
-  await button(tab, 'Share').click();
+  await shareCluster(tab);
   await page.locator('.share-warning').filter({ hasText: markup }).waitFor();
   await expectText();
   expect(tab.errors).toEqual([]);

@@ -156,6 +156,25 @@ test('names a deleted Secret, and those in files and commands', async () => {
   expect(secrets).toEqual(['the file a', 'a command', 'an earlier request']);
 });
 
+const secretWith = (password: string): string =>
+  `apiVersion: v1\nkind: Secret\nmetadata: { name: db }\nstringData: { password: ${password} }\n`;
+const applied = `echo '${secretWith('first')}' | kubectl apply -f -`;
+
+test.each([
+  ['is in a shared file', applied, secretWith('first'), []],
+  ['is in a shared file, and was deleted', `${applied}; kubectl delete secret db`, secretWith('first'), []],
+  ['was applied by the server', `${applied} --server-side`, secretWith('first'), []],
+  ['is in no file', applied, '', ['default/db']],
+  ['is in no file, and was deleted', `${applied}; kubectl delete secret db`, '', ['default/db']],
+  ['has a placeholder in its file', applied, secretWith('change-me'), ['default/db']],
+  ['had another value before', `${applied}; ${applied.replace('first', 'next')}`, secretWith('next'), ['default/db']],
+])('finds out whether a link reveals more than its files if a Secret %s', async (_, script, text, expected) => {
+  const author = await TypedLab.start({ workers: 1 });
+  expect(author.type(script)).toContain('secret/db');
+  const { secretsOutsideFiles } = await author.call('makeLink', { files: { 'db.yaml': text }, commands: [] });
+  expect(secretsOutsideFiles).toEqual(expected);
+});
+
 test('keeps the running cluster if a link does not run', async () => {
   const lab = await TypedLab.start();
   const before = fingerprintOf(lab.cluster);

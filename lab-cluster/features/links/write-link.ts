@@ -7,7 +7,7 @@ import type { SavedState } from '../../cluster/saved/saved-state.ts';
 import { type PackedState, packState, VolumesTooLarge } from '../../cluster/saved/volumes/packed-state.ts';
 import { historyOptionsOf, inputEntry } from '../../cluster/time/session-format.ts';
 import { type Link, LINK_LIMITS } from './link-format.ts';
-import { secretsIn } from './link-secrets.ts';
+import { type LinkSecrets, secretsIn } from './link-secrets.ts';
 import { fragmentOf } from './link-text.ts';
 import { exceededSize } from './run-link.ts';
 import { type Snapshot, takeSnapshot } from '../../cluster/time/snapshots/snapshot.ts';
@@ -15,11 +15,9 @@ import { withoutUnusedUids } from './packing/unused-uids.ts';
 
 const MAX_GROWTH_FOR_LOGS = 1.25;
 
-export interface WrittenLink {
+export interface WrittenLink extends LinkSecrets {
   readonly fragment: string;
   readonly instantUs: number;
-  /** Where the link has something that may be secret, such as `Secret default/db`. */
-  readonly secrets: readonly string[];
   /** False if the history is too long for a link, which then has the stored state. */
   readonly isExact: boolean;
   /** False if the stored state is too large for a link, which then has the history. */
@@ -52,7 +50,7 @@ export function writeLink(
     return {
       fragment: fragmentOf(link),
       instantUs,
-      secrets: secretsIn(link, states, cluster),
+      ...secretsIn(link, states, cluster),
       isExact,
       hasResult: result !== undefined,
     };

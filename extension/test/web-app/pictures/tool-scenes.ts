@@ -1,6 +1,6 @@
 // The scenes of the editor, the terminal, the debugger, rehearsals and links.
 import { deploymentText, serviceText, together } from '../../manifests.ts';
-import { button, openText, ready, runCommand } from '../file-steps.ts';
+import { openText, ready, runCommand, shareCluster } from '../file-steps.ts';
 import { largeView, moveSplitter, PLAYGROUND, pane, run, type Scene, startSample } from './scene.ts';
 
 export const toolScenes: Readonly<Record<string, Scene>> = {
@@ -60,7 +60,7 @@ export const toolScenes: Readonly<Record<string, Scene>> = {
     async act(tab) {
       await startSample(tab);
       await run(tab, 'kubectl create secret generic db --from-literal=user=shop');
-      await button(tab, 'Share').click();
+      await shareCluster(tab);
       await tab.page.locator('.share-warning').first().waitFor();
       return [tab.page.locator('dialog[open]')];
     },
