@@ -18,14 +18,14 @@ export function createEditorScreen(app: App): LinkScreen {
     isPlayground: false,
     isEmbedded: false,
     offer: (links) => offer(app, links),
-    async show(folder, file) {
+    async show(folder, file, intro) {
       // If the view has the only column, the file opens there and then moves. The view must not cover it meanwhile.
       const isViewOpen = app.clusterView.isOpen;
       if (isViewOpen) app.clusterView.show(true);
       if (file !== undefined)
         await vscode.window.showTextDocument(file, { viewColumn: await app.columns.forFiles(), preview: false });
       if (!isViewOpen) app.clusterView.show(true);
-      await app.terminals.open({ folder, preserveFocus: true });
+      await app.terminals.open({ folder, intro, preserveFocus: true });
     },
   };
 }

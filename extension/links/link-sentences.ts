@@ -14,6 +14,8 @@ import type { MadeLink } from './link-support.ts';
 const LONG_CHARACTERS = 16_000;
 /** Half of what Firefox takes as an address. */
 const MAX_ADDRESS_CHARACTERS = 500_000;
+const MAX_ASKED_LINES = 6;
+const MAX_ASKED_CHARACTERS = 160;
 
 export function describeLink(
   { fragment, instantUs, secrets, secretsOutsideFiles, isExact, hasResult }: WrittenLink,
@@ -81,6 +83,24 @@ export function secretsQuestion({ secretsOutsideFiles: names }: MadeLink): Quest
 
 export function contentText(files: readonly string[], commands: readonly string[]): string {
   return `${counted(files.length, 'file')} and ${counted(commands.length, 'command')}`;
+}
+
+/** Lists the commands for the question before a link opens. Empty if the link replays a recording instead. */
+export function commandsToRun({ commands, history, result }: Link): string {
+  if (history !== undefined || result !== undefined || commands.length === 0) return '';
+  const lines = commands.flatMap((command) => printable(command).split('\n'));
+  const shown = lines
+    .slice(0, MAX_ASKED_LINES)
+    .map((line) => (line.length > MAX_ASKED_CHARACTERS ? `${line.slice(0, MAX_ASKED_CHARACTERS)}…` : line));
+  const rest = lines.length - shown.length;
+  return ['It runs:', ...shown, ...(rest > 0 ? [`and ${counted(rest, 'more line')}`] : [])].join('\n');
+}
+
+/** What the terminal of a link shows first: the commands that have run, and what they printed. */
+export function scriptText(commands: readonly string[], output: string): string | undefined {
+  if (commands.length === 0) return undefined;
+  const lines = ['This link ran:', ...commands.map((line) => `$ ${line}`), output.replaceAll('\r\n', '\n')];
+  return printable(`${lines.join('\n').trimEnd()}\n`);
 }
 
 export const ONLY_FILES_OPENED = 'This link opens a new, empty cluster. None of its files have been applied yet.';

@@ -31,8 +31,8 @@ export interface LinkScreen {
   /** An embedded page has no other cluster to return to. */
   readonly isEmbedded: boolean;
   offer(links: MadeLinks): Promise<void>;
-  /** Shows the picture, the files and a terminal of an opened link. */
-  show(folder: vscode.Uri, file: vscode.Uri | undefined): Promise<void>;
+  /** Shows the picture, the files and a terminal of an opened link. The terminal begins with `intro`. */
+  show(folder: vscode.Uri, file: vscode.Uri | undefined, intro?: string): Promise<void>;
   /** Shows the user's own cluster again, or whatever they saw before the link if they have none. */
   showEarlier?(): Promise<unknown>;
   /** The way to the playground, in the web app. */

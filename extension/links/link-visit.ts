@@ -9,7 +9,7 @@ import { textOf } from '../lab/errors.ts';
 import type { LearnerFiles } from '../lessons/learner-files.ts';
 import { vscode } from '../vscode.ts';
 import { chooseFate, clearFolder, type FolderFate, freeFolder } from './link-folder.ts';
-import { contentText } from './link-sentences.ts';
+import { commandsToRun, contentText } from './link-sentences.ts';
 import type { LinkScreen } from './link-support.ts';
 
 const LEAVE = 'kubelab.leaveLink';
@@ -93,7 +93,12 @@ export class LinkVisit implements vscode.Disposable {
     const replaced = this.#waitingFolder === undefined ? '' : ' This link replaces the cluster of your last link.';
     const detail =
       (lab.state === null ? about : `${about}\n\n${loss} Any open Kubelab terminals will close.`) + replaced;
-    return this.#app.confirm({ message: 'Open the cluster from this link?', detail, action: 'Open Link' });
+    const withCommands = `${detail}\n\n${commandsToRun(link)}`.trimEnd();
+    return this.#app.confirm({
+      message: 'Open the cluster from this link?',
+      detail: withCommands,
+      action: 'Open Link',
+    });
   }
 
   /** False if the user cancels. After that, and after an error, the earlier cluster runs again. */

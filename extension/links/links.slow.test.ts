@@ -237,6 +237,23 @@ test('a link gets its own folder and no ports, also after a reload, and the user
     expect([user.read('paint.yaml'), readFileSync(edited, 'utf8')]).toEqual([files['paint.yaml'], '# mine']);
   }));
 
+test('a link written by hand shows its commands, and leaves the user’s files and cluster alone', () =>
+  withUser({ files }, async (user) => {
+    await user.has(files['paint.yaml'], 1);
+    const fragment = '/playground?run=kubectl+create+configmap+paint+--from-literal=colour=blue&run=rm+-f+paint.yaml';
+    const uri = Uri.file('/open').with({ fragment });
+    await user
+      .answers('Open Link')
+      .does('follows a link', () => user.window.uriHandlers.get(EXTENSION_ID)?.handleUri(uri as never));
+    await user.waits(1);
+    expect(user.transcript).toMatch(/It runs:\s+kubectl create configmap paint \S+\s+rm -f paint.yaml/);
+    expect(user.transcript).toMatch(/This link ran:.*\$ rm -f paint.yaml.*configmap\/paint created/s);
+    await expectColour(user, 'blue');
+    await user.runs('leaveLink');
+    await expectColour(user, 'red');
+    expect(user.read('paint.yaml')).toBe(files['paint.yaml']);
+  }));
+
 test('the terminal of a link closes when the user’s own cluster starts', () =>
   withUser({ hasCluster: false }, async (user) => {
     await user.answers('Open Link').runs('openLink', strangers);

@@ -12,7 +12,14 @@ import { withReplay } from '../time/travel.ts';
 import { vscode } from '../vscode.ts';
 import { createEditorScreen } from './editor-screen.ts';
 import { allowedFiles, checkFileNames, filesToShare } from './link-files.ts';
-import { describeFilesLink, describeLink, ONLY_FILES_OPENED, openedText, printable } from './link-sentences.ts';
+import {
+  describeFilesLink,
+  describeLink,
+  ONLY_FILES_OPENED,
+  openedText,
+  printable,
+  scriptText,
+} from './link-sentences.ts';
 import type { LinkScreen, LinkSupport, MadeLink, MadeLinks } from './link-support.ts';
 import { LinkVisit } from './link-visit.ts';
 
@@ -121,7 +128,8 @@ export class Links implements LinkSupport {
       : openedText(outcome, app.lab.state);
     const printed = outcome.type === 'script' ? [printable(outcome.output)] : [];
     app.log('', '# A shared link', ...link.commands.map((line) => `$ ${printable(line)}`), ...printed, text);
-    await this.#show(files, link, { text, isWarning });
+    const intro = outcome.type === 'script' ? scriptText(link.commands, outcome.output) : undefined;
+    await this.#show(files, link, { text, isWarning }, intro);
     if (link.box !== undefined) app.clusterView.showBox(link.box);
     const manifest = hasOnlyFiles ? firstManifest(link, files) : undefined;
     if (manifest !== undefined) await vscode.commands.executeCommand('kubelab.previewApplication', manifest);
@@ -131,9 +139,10 @@ export class Links implements LinkSupport {
     files: LearnerFiles,
     link: Pick<Link, 'open' | 'files' | 'commands'>,
     { text, isWarning }: ReturnType<typeof openedText>,
+    intro?: string,
   ): Promise<void> {
     const app = this.#app;
-    await this.screen.show(host.uriOf(files.folder), firstManifest(link, files));
+    await this.screen.show(host.uriOf(files.folder), firstManifest(link, files), intro);
     const buttons = [
       ...(app.lab.state?.paused === true ? ['Resume'] : []),
       ...(link.commands.length > 0 ? ['Show Its Commands'] : []),

@@ -63,6 +63,11 @@ export class ShellTerminal {
     return (this.#tab = tab);
   }
 
+  /** Shows plain text, which the shell never sees. */
+  print(text: string): void {
+    this.#write(`${text.replaceAll('\n', '\r\n')}\r\n`);
+  }
+
   /** Types the lines of a script, one after the other. */
   run(script: string): void {
     this.#type({ text: script, isScript: true });

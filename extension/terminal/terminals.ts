@@ -30,6 +30,8 @@ export interface TerminalPlace {
   readonly preserveFocus?: boolean;
   /** In a new terminal, `vi` and `nano` draw in the terminal, whatever the setting says. */
   readonly editor?: 'terminal';
+  /** Plain text that a new terminal shows above its first prompt. */
+  readonly intro?: string | undefined;
 }
 
 export interface FinishedLine {
@@ -232,11 +234,12 @@ export class Terminals implements vscode.Disposable {
     return [...this.#open.values()].filter((open) => String(open.folder) === String(folder));
   }
 
-  #show({ folder = this.#defaultFolder(), editor, ...place }: TerminalPlace): OpenTerminal {
+  #show({ folder = this.#defaultFolder(), editor, intro, ...place }: TerminalPlace): OpenTerminal {
     const withTab = this.#of(folder).filter((open) => terminalOf(open) !== undefined);
     // The next command of a lesson may be meant for the remote shell in the user's own terminal.
     const known = withTab.findLast(({ isSpare }) => isSpare !== true) ?? withTab.at(-1);
     const open = known ?? this.#hidden(folder) ?? this.#add(folder, editor);
+    if (known === undefined && intro !== undefined) open.pty.print(intro);
     this.#reveal(open, place);
     return open;
   }

@@ -1,4 +1,5 @@
 // Reads and writes the fragment of the page's address.
+import { playgroundQueryOf } from '../../../lab-cluster/base/text/playground-query.ts';
 import { hashOf, isHomePage, readRoute } from '../../../webview/home/routes.ts';
 import { isEmbedded } from '../embed/embedded.ts';
 
@@ -34,7 +35,7 @@ export function manualPlaceOf(address: string): string | undefined {
 }
 
 export function hasLink(): boolean {
-  return /^#link(?:=|%3D)/.test(location.hash);
+  return /^#link(?:=|%3D)/.test(location.hash) || playgroundQueryOf(location.hash) !== undefined;
 }
 
 /** The page's own address. The path of a local file tells the user's name, and is of no use on another computer. */

@@ -158,7 +158,7 @@ export class Places {
     await terminals.open({ folder, preserveFocus: true });
   }
 
-  async showLink(folder: api.Uri, file: api.Uri | undefined): Promise<void> {
+  async showLink(folder: api.Uri, file: api.Uri | undefined, intro?: string): Promise<void> {
     const { clusterView, terminals } = this.#app();
     const { frame, workspace } = this.#shell;
     frame.setPurpose('playground');
@@ -167,7 +167,7 @@ export class Places {
     frame.side.show(this.#files, { preserveFocus: true });
     if (file !== undefined) await workspace.editors.show(Uri.file(file.path), { preview: false, preserveFocus: true });
     await workspace.unsavedEdits.reopen(folder);
-    await terminals.open({ folder, preserveFocus: true });
+    await terminals.open({ folder, intro, preserveFocus: true });
   }
 
   async showExam(folder: api.Uri): Promise<void> {

@@ -30,7 +30,7 @@ export function addLinks(
     isPlayground: true,
     isEmbedded: isEmbedded(),
     offer: (made) => offer(made, links),
-    show: (folder, file) => places.showLink(folder, file),
+    show: (folder, file, intro) => places.showLink(folder, file, intro),
     showEarlier: () => places.showAgain(),
     toPlayground: (from) => places.toPlayground(from),
     showEnded: () => places.leaveLink(),

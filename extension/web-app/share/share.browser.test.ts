@@ -146,6 +146,20 @@ test('Keep in Playground shows the playground, also if no cluster ran before the
   expect(tab.errors).toEqual([]);
 });
 
+test('a link written by hand runs in a cluster of its own, and a mistake in one gets advice', async ({ openPage }) => {
+  const tab = await openPage('#/playground?run=kubectl+create+deployment+web+--image=nginx');
+  await tab.untilTerminalShows(/\$ kubectl create deployment web --image=nginx\s*deployment.apps\/web created/);
+  await expectObject(tab, 'deployment/web');
+  await shoot(tab, 'handwritten');
+  await follow(tab, '/playground?rum=ls');
+  expect(await message(tab, 'The link cannot be opened').textContent()).toContain('unknown parameter "rum"');
+  await follow(tab, '/playground');
+  await tab.untilTerminalShows('workspace $');
+  await tab.type('kubectl get deployments');
+  await tab.untilTerminalShows('No resources found');
+  expect([await fileNames(tab), tab.errors]).toEqual([['first-app.yaml'], []]);
+});
+
 test('an embedded link loads nothing before the click, and stores nothing', async ({ openPage, site }) => {
   const { url, sent } = site;
   const article = await serveSite(() => `<body style="width: 800px">${embedSnippet(url, small)}`);

@@ -1,11 +1,13 @@
 // Turns the content of a link into the fragment of an address, and back: `link=4.` and then packed JSON, in gzip, in
 // base64url.
 import { base64OfLatin, latinOfBase64 } from '../../base/text/base64.ts';
+import { playgroundQueryOf } from '../../base/text/playground-query.ts';
 import { utf8ByteText, utf8Length, utf8Text } from '../../base/text/utf8.ts';
 import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';
 import { migrateLink } from '../../migrations/link-formats.ts';
 import { compress, decompress } from '../../unix/compress/gzip-format.ts';
 import { LAST_BLOCK, tightBlocks } from '../../unix/compress/deflate.ts';
+import { readHandwrittenLink } from './handwritten-link.ts';
 import { checkedLink, type Link, LINK_LIMITS } from './link-format.ts';
 import { packJson, unpackJson } from './packing/packed-json.ts';
 
@@ -33,9 +35,12 @@ export function fragmentOf(link: Link): string {
 /** `text` is an address, or only its fragment. The address itself is never used. */
 export function readLink(text: string): Link {
   if (text.length > MAX_LINK_CHARACTERS) throw new Error(TOO_LONG);
+  const query = playgroundQueryOf(text);
+  if (query !== undefined) return readHandwrittenLink(query);
   // Mail programs break long lines.
   const [, format = '', packed] = /(?:^|[#&])link(?:=|%3D)(\d{1,4})\.([\w-]*)/.exec(text.replace(/\s+/g, '')) ?? [];
-  if (packed === undefined) throw new Error('it is not a kubelab link, which would contain "#link="');
+  if (packed === undefined)
+    throw new Error('it is not a kubelab link, which would contain "#link=" or "#/playground?"');
   if (!FORMATS.includes(format))
     throw new Error(`it has format ${format}, and this release reads formats 1 to ${FORMATS.at(-1)}: use a newer one`);
   let content: unknown;
