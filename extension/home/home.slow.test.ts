@@ -44,6 +44,21 @@ async function creates(user: User, what: string): Promise<void> {
   await user.waits(1);
 }
 
+test('a manifest that is pasted on Home opens unsaved and drawn, and other text gets a message', () =>
+  withUser(options, async (user) => {
+    const text = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: pasted\n';
+    await homeAt(user, '#/');
+    await sends(user, 'home', { type: 'paste', text: 'hello' });
+    expect(user.window.panels.find('kubelab.home')?.received).toContainEqual({
+      pasteProblem: expect.stringContaining('doesn’t look like a Kubernetes manifest'),
+    });
+    expect(user.app.clusterView.previews.isOpen).toBe(false);
+    await sends(user, 'home', { type: 'paste', text });
+    const { document } = user.editor;
+    expect([document.uri.scheme, document.getText()]).toEqual(['untitled', text]);
+    expect(user.app.clusterView.previews.isOpen).toBe(true);
+  }));
+
 test('an exam path requires the optional task, leads through a drill to an exam task, and remembers each attempt', () =>
   withUser(options, async (user) => {
     expect(await homeAt(user, '#/paths/cka')).toMatchObject({ host: 'vscode', route: '#/paths/cka' });

@@ -19,6 +19,7 @@ import type { CourseServices } from '../lessons/services.ts';
 import { CourseSearch } from '../manual/course-search.ts';
 import { homePageType } from '../window/registry.ts';
 import { LeftClusterStore } from './left-cluster.ts';
+import { pasteProblem } from './pasted-text.ts';
 import { Reviews } from './review.ts';
 import { serveSmallCluster } from './small-cluster.ts';
 
@@ -87,13 +88,23 @@ export class Home implements vscode.Disposable {
   /** Fires when Home changes to one of its own pages. */
   readonly onRoute = this.#routes.event;
 
+  /** Opens a pasted manifest in a new, unsaved editor, and draws it. The web app replaces this with its own way. */
+  openManifest = (content: string): unknown =>
+    this.#openPlayground(async () => {
+      const document = await vscode.workspace.openTextDocument({ language: 'yaml', content });
+      const viewColumn = await this.#parts.services.columns.forFiles();
+      await vscode.window.showTextDocument(document, { viewColumn, preview: false });
+      await vscode.commands.executeCommand('kubelab.previewApplication', document.uri);
+    });
+
   /** Shows a page of Home, a step, an example, the playground or the manual. An example returns to `cameFrom`. */
   async open(hash = '#/', cameFrom = this.#shownRoute): Promise<unknown> {
     const { services, openStep } = this.#parts;
     const route = readRoute(hash);
     if (route !== undefined && isHomePage(route)) return services.activities.show(() => this.present(hash));
     if (route?.page === 'manual') return vscode.commands.executeCommand('kubelab.openManual', route.place || undefined);
-    if (route?.page === 'playground') return this.#openPlayground();
+    if (route?.page === 'playground')
+      return this.#openPlayground(() => vscode.commands.executeCommand('kubelab.openSample'));
     if (route?.page === 'example') return this.#openExample(hash, route, cameFrom);
     const step = route?.page === 'step' ? await this.#find(route.step) : undefined;
     return step === undefined ? services.activities.show(() => this.#presentMissing(hash)) : openStep(step);
@@ -202,15 +213,15 @@ export class Home implements vscode.Disposable {
     });
   }
 
-  #openPlayground(): Promise<unknown> {
+  #openPlayground(showFile: () => Thenable<unknown>): Promise<unknown> {
     const { activities, keeper } = this.#parts.services;
     const arrange = async (): Promise<void> => {
       await this.#parts.services.layout().releaseHome();
       await vscode.commands.executeCommand('kubelab.explorer.focus');
-      await vscode.commands.executeCommand('kubelab.openSample');
+      await showFile();
     };
     return activities.go(async (from) => {
-      // The sample can also open beside a link, a rehearsal or a recording.
+      // The file can also open beside a link, a rehearsal or a recording.
       const isInCourse = needsCourse(from) || from.kind === 'check';
       if (!isInCourse) return void (await arrange());
       return { ...(await toOwn(keeper, from)), prepare: () => ({ arrange }) };
@@ -238,6 +249,8 @@ export class Home implements vscode.Disposable {
         return exams.open('exam' in message ? message.exam : (progress.learner.runningExam ?? 'CKA'));
       case 'search':
         return this.#search(message.query);
+      case 'paste':
+        return this.#paste(message.text);
       case 'action':
         return this.#runAction(message.command);
       case 'review':
@@ -256,6 +269,12 @@ export class Home implements vscode.Disposable {
     if (query === this.#query) this.post({ found });
   }
 
+  #paste(text: string): unknown {
+    const problem = pasteProblem(text);
+    this.post({ pasteProblem: problem ?? null });
+    return problem === undefined && this.openManifest(text);
+  }
+
   async #runAction(id: string): Promise<void> {
     if (this.#posted.found?.hits.some(({ command }) => command === id) !== true) return;
     await this.#parts.services.layout().releaseHome();
@@ -266,7 +285,8 @@ export class Home implements vscode.Disposable {
   async #follow(hash: string, path: string | undefined): Promise<unknown> {
     const route = readRoute(hash);
     if (path !== undefined) this.#parts.progress.choosePath(path);
-    this.post({ notice: null });
+    // The web app also sends its first address, which may arrive after an early paste.
+    this.post({ notice: null, ...(hash !== this.#posted.route && { pasteProblem: null }) });
     if (route === undefined || !isHomePage(route))
       return isLookUp(this.#posted.route ?? '') ? this.openLink(hash) : this.open(hash);
     this.#posted = { ...this.#posted, route: hash };

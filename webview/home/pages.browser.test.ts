@@ -177,6 +177,22 @@ test('the search works with the keyboard, and survives a new state', async ({ pa
   await opened(sent).toEqual({ type: 'open', route: '#/lesson/metallb' });
 });
 
+for (const [who, memory] of [
+  ['a new learner', newLearner],
+  ['a returning learner', candidate],
+] as const) {
+  test(`${who} can enter a manifest with the keyboard, and reads why it didn’t open`, async ({ page }) => {
+    const { sent, post } = await openHome(page, { course, memory });
+    const field = page.getByRole('textbox', { name: 'Paste your YAML' });
+    await field.fill('kind: Pod');
+    for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
+    await opened(sent).toEqual({ type: 'paste', text: 'kind: Pod' });
+    await post({ pasteProblem: 'That is no manifest.' });
+    await expect(field).toHaveAccessibleDescription('That is no manifest.');
+    expect(await axeFindings(page)).toEqual([]);
+  });
+}
+
 test('a teacher’s lessons without a path are listed in order, and their titles stay text', async ({ page }) => {
   const { sent } = await openHome(page, { course: teachersCourse, memory: newLearner });
   await page.getByText('This course').click();

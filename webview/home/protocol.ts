@@ -26,6 +26,8 @@ export interface HomeState {
   readonly teach?: ClassState;
   /** The projects folder, while it has a backup of the progress that another installation wrote. */
   readonly backupFolder?: string;
+  /** Why the text that the user has pasted didn't open. */
+  readonly pasteProblem?: string;
   /** A problem, which stands above the page. */
   readonly notice?: string;
 }
@@ -64,6 +66,8 @@ export type FromHome =
   | { readonly type: 'backup'; readonly choice: 'restore' | 'decline' }
   /** `question` has the time and the round of the new answer. */
   | { readonly type: 'answerAgain'; readonly recordId: string; readonly question: MissedQuestion }
+  /** Opens the text in the playground, if it is a manifest. */
+  | { readonly type: 'paste'; readonly text: string }
   | { readonly type: 'search'; readonly query: string }
   /** Runs an action that the search has found. */
   | { readonly type: 'action'; readonly command: string }

@@ -79,7 +79,8 @@ function calmText(shown: Preview | undefined): string {
   if (shown === undefined || shown.objectCount === 0) return 'These files contain no objects yet.';
   // Too many objects are neither drawn nor checked.
   if (shown.diagram.cards.length === 0 && shown.notice !== undefined) return shown.notice;
-  return `**${shown.title}** describes ${plural(shown.objectCount, 'object')}, and no link between them looks broken. Nothing is applied yet.`;
+  const links = shown.objectCount === 1 ? '' : ', and no link between them looks broken';
+  return `**${shown.title}** describes ${plural(shown.objectCount, 'object')}${links}. Nothing is applied yet.`;
 }
 
 const presences: Readonly<Record<Card['presence'], string>> = {

@@ -19,6 +19,8 @@ import { attempt } from './workspace-host.ts';
 
 export class FilesTab {
   readonly element = Object.assign(document.createElement('div'), { className: 'files-tab' });
+  /** It is only as high as the buttons and the list. */
+  readonly content = this.element.appendChild(document.createElement('div'));
   readonly #services: FileServices;
   readonly #collapsed = new Set<string>();
   #folder = WORKSPACE;
@@ -44,6 +46,14 @@ export class FilesTab {
     this.#update();
   }
 
+  /** Each pasted manifest gets a new folder, because the files of one folder are drawn and applied together. */
+  addPasted(text: string): Uri {
+    const { saved } = this.#services.files;
+    const path = `${saved.freePath(`${WORKSPACE}/pasted`)}/app.yaml`;
+    saved.write(path, new TextEncoder().encode(text));
+    return Uri.file(path);
+  }
+
   #update(): void {
     if (!this.#isOutdated) queueMicrotask(() => this.#draw());
     this.#isOutdated = true;
@@ -64,7 +74,7 @@ export class FilesTab {
           ${button('Upload a folder', async () => uploadFiles(services, folder, await chooseFiles({ webkitdirectory: true })))}
         </div>
         ${paths.length === 0 ? html`<p>No files yet. Add a sample, or drop your own manifests here. They stay in this browser.</p>` : this.#list(folder, paths)}`,
-      this.element,
+      this.content,
     );
     // The row with the focus may be gone.
     if (hadFocus && !this.element.contains(document.activeElement)) this.element.querySelector('button')?.focus();

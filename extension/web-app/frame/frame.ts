@@ -81,6 +81,11 @@ export class Frame {
     this.side.update();
   }
 
+  /** In the playground, the editor gets the room that a short list of files doesn't need. */
+  fitEditorBelow(list: HTMLElement): void {
+    new ResizeObserver(() => this.element.style.setProperty('--list-height', `${list.offsetHeight}px`)).observe(list);
+  }
+
   /** In a lesson, an empty terminal gives its room to the picture. */
   setTerminalEmpty(isEmpty: boolean): void {
     this.element.classList.toggle('has-empty-terminal', isEmpty);

@@ -51,6 +51,7 @@ export class Navigation {
     this.#places = places;
     let route = HOME;
     own.onRoute((shown) => (route = hashOf(shown)));
+    own.openManifest = (text) => this.open(() => places.openPasted(text));
     own.panel.use(homePanel(home, this.#toExtension, () => this.#showHome(route)));
     frame.setCovered(home.isShown);
     home.onVisibility(() => frame.setCovered(home.isShown));

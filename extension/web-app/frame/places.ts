@@ -70,6 +70,7 @@ export class Places {
     this.#memory = context.workspaceState;
     this.#files = { label: 'Files', rank: 1, element: filesTab.element };
     shell.frame.side.add(this.#files);
+    shell.frame.fitEditorBelow(filesTab.content);
     shell.panels.onClose(
       (type) => type === examPageType && queueMicrotask(() => void this.#afterExamPage().catch(shell.report)),
     );
@@ -187,8 +188,22 @@ export class Places {
     await app.activities.go((from) => ({ ...this.toPlayground(from), confirm: () => app.links().mayLeave() }));
   }
 
-  toPlayground(from: Activity): Destination {
+  /** Opens the playground with the text in a new file, and draws that. */
+  async openPasted(text: string): Promise<void> {
+    const { commands, workspace } = this.#shell;
+    const app = this.#app();
+    let file: Uri | undefined;
+    // The file comes first, so that a new playground gets no sample beside it.
+    const write = (): void => void (file = workspace.filesTab.addPasted(text));
+    await app.activities.go((from) => ({ ...this.toPlayground(from, write), confirm: () => app.links().mayLeave() }));
+    if (file === undefined || this.#place !== 'playground') return;
+    await workspace.editors.show(file, { preview: false });
+    await commands.execute('kubelab.previewApplication', file);
+  }
+
+  toPlayground(from: Activity, beforeEntering?: () => void): Destination {
     const prepare = async (): Promise<Steps> => {
+      beforeEntering?.();
       const isBack = this.#isBackInPlayground;
       await this.#enterPlayground();
       return { arrange: () => this.#fillPlayground({ isBack }) };

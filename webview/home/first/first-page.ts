@@ -7,6 +7,7 @@ import { pathState } from '../../../lab-cluster/features/paths/path-state.ts';
 import { addStyles } from '../../theme/styles.ts';
 import type { HomeContext } from '../frame/context.ts';
 import { type HomeIcon, icon } from '../frame/icons.ts';
+import { pasteBox } from '../paste/paste-box.ts';
 import { pathCard } from '../steps/path-cards.ts';
 import { ownPath, shownPaths } from '../steps/shown-paths.ts';
 import { stepCard } from '../steps/step-card.ts';
@@ -32,6 +33,7 @@ export function firstPage(context: HomeContext): TemplateResult {
         <p class="lead">Type a command, and watch what Kubernetes does with it, step by step.
           <span class="no-phone">It all runs in ${state.host === 'vscode' ? 'your editor' : 'this tab'}.</span></p>
         ${startButton(context)}
+        ${pasteBox(context)}
       </div>
       <kl-small-cluster .answer=${state.smallCluster} .send=${send}></kl-small-cluster>
     </section>

@@ -9,6 +9,7 @@ import { addStyles } from '../../theme/styles.ts';
 import { pastExams } from '../exams/past-exams.ts';
 import { type HomeContext, todayOf } from '../frame/context.ts';
 import { icon } from '../frame/icons.ts';
+import { pasteBox } from '../paste/paste-box.ts';
 import { pathEntry } from '../steps/path-cards.ts';
 import { ownPath, shownPaths } from '../steps/shown-paths.ts';
 import { stageMark, type StageState, stageStates } from '../steps/stage-mark.ts';
@@ -31,7 +32,7 @@ export function returnPage(context: HomeContext): TemplateResult {
   const hasAside = aside.some((part) => part !== undefined);
   return html`${continueBox(context)}
     <div class="return-page ${hasAside ? 'two-columns' : ''}">
-      <div>${missedQuestion(context)}${practice(context)}${path && trail(context, path)}</div>
+      <div>${missedQuestion(context)}${practice(context)}${path && trail(context, path)}<section>${pasteBox(context)}</section></div>
       ${hasAside ? html`<div class="second-column">${aside}</div>` : nothing}
       <small>Your progress stays in this ${state.host === 'vscode' ? 'editor' : 'browser'}.
         <button class="link" @click=${() => send({ type: 'exportProgress' })}>Save a copy</button> ·
