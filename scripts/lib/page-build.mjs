@@ -53,6 +53,7 @@ export const pageBundles = [
   },
 ];
 
+const HOME_PICTURE = 'media/manual/home.png';
 const FOLDERS = ['lessons', 'drills', 'exam-tasks', 'samples'].map((name) => `walkthroughs/${name}`);
 const FILES = [
   'dist/host/worker.cjs',
@@ -70,10 +71,14 @@ const FILES = [
   'media/cluster-light.svg',
 ];
 
-/** `quality` is that of Brotli, by default a high one. Returns the files by their names. */
-export async function writePage(quality) {
+/**
+ * `quality` is that of Brotli, by default a high one. With `pageUrl`, links to the page get a picture. Returns the
+ * files by their names.
+ */
+export async function writePage(quality, pageUrl) {
   const { siteFiles, writeSite } = await importBuilt('site.mjs');
-  const files = siteFiles(await pageParts(filesBelow('dist/manual/pictures')), quality);
+  const preview = pageUrl === undefined ? undefined : { pageUrl, picture: readFileSync(path.join(root, HOME_PICTURE)) };
+  const files = siteFiles({ ...(await pageParts(filesBelow('dist/manual/pictures'))), preview }, quality);
   writeSite(pageFolder, files);
   return files;
 }

@@ -15,6 +15,7 @@ import {
 import { refuseLinks } from '../refuse-links.ts';
 import { makeFolder } from '../../host/node/disk/make-folder.ts';
 import { replaceFile } from '../../host/node/disk/replace-file.ts';
+import { type LinkPreview, PREVIEW_PICTURE, previewHtml } from './link-preview.ts';
 
 export interface PageParts {
   /** The scripts that load all others. */
@@ -23,6 +24,7 @@ export interface PageParts {
   readonly outline: string;
   /** Texts by their path below the extension's folder. */
   readonly files: Readonly<Record<string, string>>;
+  readonly preview?: LinkPreview | undefined;
 }
 
 export const SINGLE_FILE = 'kubelab.html';
@@ -74,6 +76,7 @@ export function siteFiles(parts: PageParts, quality = 9): ReadonlyMap<string, Bu
     [SINGLE_FILE, Buffer.from(singleFileHtml(parts, index, quality))],
     ['index.html', html],
     [SERVICE_WORKER, Buffer.from(worker)],
+    ...(parts.preview === undefined ? [] : [[PREVIEW_PICTURE, parts.preview.picture] as const]),
     // Last, because only index.html shows that this file is ours. So a write that has failed can be repeated.
     [NOTICES, Buffer.from(parts.files[NOTICES] ?? '')],
   ]);
@@ -176,7 +179,7 @@ function dataElement(id: string, text: string): string {
 
 /** `https:` is for the downloads that the user allows. The frames' own policy forbids all requests. */
 function pageHtml(
-  { loaders, outline, files }: PageParts,
+  { loaders, outline, files, preview }: PageParts,
   index: PackIndex,
   inline: Record<keyof typeof INLINE_PACKS, string> | undefined,
 ): string {
@@ -191,8 +194,7 @@ function pageHtml(
 <meta name="referrer" content="no-referrer">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<title>Learning Lab for Kubernetes</title>
-<meta name="description" content="Learn Kubernetes on a simulated cluster that runs in your browser.">
+${previewHtml(preview)}
 <link rel="icon" href="data:image/svg+xml,${encodeURIComponent(files['media/cluster-light.svg'] ?? '')}">
 <!-- Apache-2.0. Licences in the page's menu shows that licence, and the notices of the work of others that the page contains. -->
 </head>
