@@ -4,7 +4,7 @@ import type { App } from '../app.ts';
 import { choose, showInformation } from '../notifications.ts';
 import { vscode } from '../vscode.ts';
 import { configuredPage, editorAddress } from './addresses.ts';
-import { NOTHING_IS_UPLOADED, SCOPE_TITLES, secretsQuestion } from './link-sentences.ts';
+import { leftOutWarnings, NOTHING_IS_UPLOADED, SCOPE_TITLES, secretsQuestion } from './link-sentences.ts';
 import type { LinkScreen, MadeLinks } from './link-support.ts';
 
 const MAX_LISTED_FILES = 30;
@@ -65,8 +65,6 @@ function describeOffer(app: App, links: MadeLinks, page: string | undefined): st
     page === undefined
       ? 'It opens in VS Code. For a link that opens in a browser, set kubelab.pageUrl.'
       : `It opens ${page}`;
-  // A warning that holds for both links appears once, after the second.
   const parts = links.flatMap(({ scope, summary, warnings }) => [`${SCOPE_TITLES[scope]}: ${summary}`, ...warnings]);
-  const distinct = parts.filter((part, at) => parts.lastIndexOf(part) === at);
-  return [...distinct, ...listed, `${NOTHING_IS_UPLOADED} ${target}`].join('\n\n');
+  return [...parts, ...leftOutWarnings(links[0]), ...listed, `${NOTHING_IS_UPLOADED} ${target}`].join('\n\n');
 }

@@ -38,7 +38,7 @@ export function describeLink(
   ].filter((warning) => warning !== false);
   const summary = `The link opens this cluster at ${clockOf(instantUs)}, with ${contentText(files, commands)}.`;
   const link = { scope: 'cluster', fragment, files, commands, summary, warnings, secretsOutsideFiles } as const;
-  return withCommonAdvice(link, leftOut);
+  return withLengthAdvice({ ...link, leftOut });
 }
 
 export function describeFilesLink(fragment: string, texts: Link['files'], leftOut: readonly string[]): MadeLink {
@@ -50,22 +50,26 @@ export function describeFilesLink(fragment: string, texts: Link['files'], leftOu
       ? []
       : [`Anyone with the link can read its files, and there may be a Secret or a password in ${named(secret)}.`];
   const link = { scope: 'files', fragment, files, commands: [], summary, warnings, secretsOutsideFiles: [] } as const;
-  return withCommonAdvice(link, leftOut);
+  return withLengthAdvice({ ...link, leftOut });
 }
 
-/** Adds what both kinds of link say about missing files and about their length. */
-function withCommonAdvice(link: Omit<MadeLink, 'isTooLong'>, leftOut: readonly string[]): MadeLink {
-  const isLong = link.fragment.length > LONG_CHARACTERS;
-  const isTooLong = link.fragment.length > MAX_ADDRESS_CHARACTERS;
+function withLengthAdvice(link: Omit<MadeLink, 'isTooLong'>): MadeLink {
   const length = `${link.fragment.length.toLocaleString('en')} characters`;
-  const warnings = [
-    ...link.warnings,
-    leftOut.length > 0 &&
-      `Left out as not found, passed through the shell, outside the terminal’s folder, hidden, binary, oddly named, too large or too many: ${named(leftOut)}.`,
-    isLong &&
-      `The link has ${length}. ${isTooLong ? 'That is too long for a URL, so send it as a file.' : 'Chat or email apps may truncate it, so a file is safer.'}`,
-  ].filter((warning) => warning !== false);
-  return { ...link, summary: isLong ? link.summary : `${link.summary} It has ${length}.`, warnings, isTooLong };
+  const isTooLong = link.fragment.length > MAX_ADDRESS_CHARACTERS;
+  if (link.fragment.length <= LONG_CHARACTERS)
+    return { ...link, summary: `${link.summary} It has ${length}.`, isTooLong };
+  const advice = isTooLong
+    ? 'That is too long for a URL, so send it as a file.'
+    : 'Chat or email apps may truncate it, so a file is safer.';
+  return { ...link, warnings: [...link.warnings, `The link has ${length}. ${advice}`], isTooLong };
+}
+
+/** Both kinds of link lack the same files. The list is empty if they lack none. */
+export function leftOutWarnings({ leftOut }: MadeLink): readonly string[] {
+  if (leftOut.length === 0) return [];
+  return [
+    `Left out as not found, passed through the shell, outside the terminal’s folder, hidden, binary, oddly named, too large or too many: ${named(leftOut)}.`,
+  ];
 }
 
 export const SCOPE_TITLES = { files: 'Only the files', cluster: 'The whole cluster' } as const;

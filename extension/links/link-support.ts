@@ -50,6 +50,8 @@ export interface MadeLink {
   readonly fragment: string;
   readonly files: readonly string[];
   readonly commands: readonly string[];
+  /** The files that the user may expect in it, but that it lacks. */
+  readonly leftOut: readonly string[];
   /** A sentence about its content. */
   readonly summary: string;
   readonly warnings: readonly string[];

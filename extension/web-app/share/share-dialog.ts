@@ -2,7 +2,13 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { icon } from '../../../webview/theme/icons.ts';
 import { configuredPage, editorAddress } from '../../links/addresses.ts';
-import { NOTHING_IS_UPLOADED, printable, SCOPE_TITLES, secretsQuestion } from '../../links/link-sentences.ts';
+import {
+  leftOutWarnings,
+  NOTHING_IS_UPLOADED,
+  printable,
+  SCOPE_TITLES,
+  secretsQuestion,
+} from '../../links/link-sentences.ts';
 import type { LinkSupport, MadeLink, MadeLinks } from '../../links/link-support.ts';
 import type { Question } from '../../notifications.ts';
 import { clipboard } from '../dialogs/clipboard.ts';
@@ -58,7 +64,7 @@ export async function offerLink(offered: MadeLinks, links: LinkSupport): Promise
     const isShown = isAllowed && !link.isTooLong;
     return html`${offered.length > 1 ? html`<div class="share-scopes" role="radiogroup" aria-label="What to share">${offered.map(choice)}</div>` : nothing}
       <p>${link.summary} ${NOTHING_IS_UPLOADED}</p>
-      ${link.warnings.map((warning) => html`<p class="share-warning" role="alert">${icon('warning', 'warn')}<span>${warning}</span></p>`)}
+      ${[...link.warnings, ...leftOutWarnings(link)].map((warning) => html`<p class="share-warning" role="alert">${icon('warning', 'warn')}<span>${warning}</span></p>`)}
       ${needsConsent ? consent(secretsQuestion(link)) : nothing}
       ${isShown ? row('link', address(), 'primary') : nothing}
       ${configured === undefined ? html`<p class="muted">This page is a file, so the reader pastes the link: <kbd>F1</kbd>, then “Open a Link”.</p>` : nothing}

@@ -56,7 +56,8 @@ function documentsIn(text: string): readonly unknown[] {
 function valuesOf(secret: unknown): readonly string[] {
   const textsAt = (field: string): readonly string[] => {
     const map = valueAt(secret, [field]);
-    return isMap(map) ? Object.values(map).flatMap((value) => (value === null ? [] : [String(value)])) : [];
+    const values = isMap(map) ? Object.values(map).filter((value) => value !== null) : [];
+    return values.map((value) => (typeof value === 'string' ? value : JSON.stringify(value)));
   };
   const applied = valueAt(secret, LAST_APPLIED);
   return [
