@@ -2,7 +2,7 @@
 image: quay.io/argoproj/argocd
 aliases: [argoproj/argocd]
 sizeMB: 190
-# Each program has other ports. Argo CD's manifests declare them all, except that of the notifications.
+# Each program uses different ports. The manifests declare all of them except the notifications controller's.
 healthPorts: [9001]
 startTime: 500ms
 memory: 30Mi

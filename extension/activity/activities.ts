@@ -69,7 +69,7 @@ export class Activities implements Subscription {
   #starting: Promise<boolean> | undefined;
   /** The course is bringing its activity back after a reload or a crash. */
   #continuing: Promise<unknown> | undefined;
-  /** Only a reload or the course has stopped the next cluster, so it continues with its history, as if it had paused. */
+  /** Whether the next start replays the saved history. True after a reload, and on return from the course. */
   #keepsHistory: boolean;
   #reloadTimer: ReturnType<typeof setTimeout> | undefined;
 

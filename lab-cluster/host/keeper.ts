@@ -4,6 +4,7 @@ import { applyLasting, type Cluster, type ClusterOptions, type SavedState } from
 import { applyEarly, delaysResume } from '../cluster/faults/lasting-faults.ts';
 import { saveLogs } from '../cluster/saved/saved-logs.ts';
 import { Bookmarks } from './bookmarks.ts';
+import { RESTART_MEMO } from './kept-history.ts';
 import type { SavedPast } from './saved-past.ts';
 import { keptLooks, type NotedState, optionsToContinue, type UserNotes, withNotes } from './saved-notes.ts';
 import type { LabMessage, LabState, Speed } from './lab-messages.ts';
@@ -85,7 +86,7 @@ export class Keeper implements LabFeature, Saver {
   async close(): Promise<void> {
     const file = this.#file;
     this.#logs = undefined;
-    await this.#past?.close();
+    await (this.#continued === undefined ? this.#past?.close() : this.#past?.abandon());
     await file?.close();
     if (this.#file === file) this.#file = undefined;
     this.#kept = undefined;
@@ -148,7 +149,10 @@ export class Keeper implements LabFeature, Saver {
 
   /** Faults of containers need them running. */
   afterBoot(cluster: Cluster): void {
-    if (this.#continued !== undefined) cluster.parts.packets.requests.discountReload();
+    if (this.#continued !== undefined) {
+      cluster.parts.packets.requests.discountReload();
+      this.memos.set(RESTART_MEMO, [this.#lab.options.resume?.timeUs, cluster.eventCount]);
+    }
     applyLasting(cluster, this.#faults);
     this.#faults = [];
     this.#continued = undefined;

@@ -27,15 +27,19 @@ function savedWindow() {
     await close();
     rmSync(dir, { recursive: true, force: true });
   });
-  const reload = async (options: LabMethods['start']['params'] = {}, dateMs = 0): Promise<TypedLab> => {
+  const begin = async (dateMs = 0): Promise<TypedLab> => {
     await close();
     open = new TypedLab({
       openSaved: (request, report) => Promise.resolve(openSavedFolder({ ...request, dir }, report)),
     });
     Object.assign(open.host.lab, { platform: { ...open.host.lab.platform, dateMs: () => dateMs } });
     await open.call('keep', { dir: 'cluster', holder: 'window' });
-    await open.call('start', { workers: 2, paused: true, withHistory: true, ...options });
     return open;
+  };
+  const reload = async (options: LabMethods['start']['params'] = {}, dateMs = 0): Promise<TypedLab> => {
+    const lab = await begin(dateMs);
+    await lab.call('start', { workers: 2, paused: true, withHistory: true, ...options });
+    return lab;
   };
   /** Closes the window, and changes the files of its past whose names match. */
   const editPast = async (names: RegExp, edit: (text: string) => string): Promise<void> => {
@@ -44,7 +48,7 @@ function savedWindow() {
     for (const file of files.map((name) => path.join(dir, 'past', name)))
       writeFileSync(file, edit(readFileSync(file, 'utf8')));
   };
-  return { reload, editPast, stateFile: path.join(dir, 'state.jsonl'), close };
+  return { begin, reload, editPast, stateFile: path.join(dir, 'state.jsonl'), close };
 }
 
 async function pastOf(lab: TypedLab) {
@@ -129,6 +133,32 @@ test('a history that is too long restarts, and the next reload keeps what came a
   const third = await reload();
   expect([reasonOf(third), third.cluster.newestEpisode]).toEqual([undefined, newestEpisode]);
   expect(third.type(NAMES)).toBe('configmap/a configmap/b');
+});
+
+test('a window that closes during its start leaves the history for the next one', async () => {
+  const { reload, begin } = savedWindow();
+  const first = await reload();
+  create(first, 'a');
+  const before = await pastOf(first);
+  const second = await begin();
+  const start = second.call('start', { workers: 2, paused: true, withHistory: true });
+  await second.call('unkeep', null);
+  await start;
+  expect(await pastOf(await reload())).toEqual(before);
+});
+
+test("the requests that a restart has lost still don't count after the next reload", async () => {
+  const { reload } = savedWindow();
+  const client = "kubectl run client --image=busybox -- sh -c 'while true; do wget -qO- -T 1 web; sleep 0.2; done'";
+  (await reload()).type(`${WEB}; ${client}; sleep 10`);
+  const second = await reload({ withHistory: false });
+  second.type('sleep 1');
+  const replaced = ({ cluster }: TypedLab) =>
+    [...cluster.parts.packets.requests.after(0)].filter((each) => each.isReplaced);
+  const lost = replaced(second).length;
+  expect(lost).toBeGreaterThan(0);
+  const third = await reload();
+  expect([reasonOf(third), replaced(third).length]).toEqual([undefined, lost]);
 });
 
 type Window = ReturnType<typeof savedWindow>;

@@ -50,6 +50,8 @@ export interface SavedPast {
   readonly saved: Promise<void>;
   /** Saves a last time. The past can still be read. */
   close(): Promise<void>;
+  /** Closes it without saving, so that the next start finds the history that this one was about to continue. */
+  abandon(): Promise<void>;
   /** The size of the files that `readRecording` would read. */
   recordingBytes(bookmark: number): Promise<number>;
   /** Throws an error that says why the bookmark has no recording. */

@@ -141,7 +141,7 @@ describe('if the cluster has restarted without its past', () => {
     const view = await reloaded((await savedAfter(act)).saved, restarted('too-long'));
     expect([view.state.subject.kind, view.state.notice]).toEqual([
       'cluster-now',
-      `Your objects are back, but not ${lost}, because the cluster’s history was too long to restore quickly.`,
+      `Your objects are back, but not ${lost}, because restoring the cluster’s history would have taken too long.`,
     ]);
     await view.lab({ newest: 1 });
     expect(view.state.notice).toBe('');

@@ -17,7 +17,7 @@ import type { ViewStore } from './view-store.ts';
 const REASONS: Readonly<Record<RestartReason, string>> = {
   stopped: 'the cluster had to start again',
   lesson: 'a lesson’s cluster restarts after a reload',
-  'too-long': 'the cluster’s history was too long to restore quickly',
+  'too-long': 'restoring the cluster’s history would have taken too long',
   'other-release': 'kubelab has been updated',
   'other-images': 'your image files have changed',
   certificates: 'the cluster had to restart to renew its certificates',
@@ -94,7 +94,7 @@ export class PastRestorer {
     return film && { kind: saved.kind, traffic: shownTraffic(saved.id, film) };
   }
 
-  /** One that had run counts as interrupted, so it runs again. */
+  /** A What if that had already run is marked as interrupted, so it runs again. */
   async #whatIf({ whatIf }: SavedPast, basis: Basis): Promise<Level | undefined> {
     if (whatIf === undefined) return undefined;
     const { about, field, typed, hasRun } = whatIf;

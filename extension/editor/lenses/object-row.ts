@@ -197,7 +197,7 @@ function storedState(stored: Stored, { hasVerdicts }: RowContext): State {
     };
   if (assumption !== undefined && problem === undefined && (status === 'ok' || status === 'plain'))
     return { ...why, mark: 'assumed', text, tooltip: assumedLines(assumption).join('\n') };
-  // A Service with ready pods may still have a broken link, which only a verdict would tell.
+  // A Service with ready pods may still have a broken link, which only a verdict would reveal.
   const isProven = health === 'ok' && (hasVerdicts || ref.plural !== 'services');
   return {
     mark: shownState(health, state) ?? (isProven ? 'ready' : 'plain'),

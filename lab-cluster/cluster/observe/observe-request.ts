@@ -17,13 +17,13 @@ import { shownTitle, withHiddenNames } from './requests/hidden-names.ts';
 import { pathSource } from './requests/path-source.ts';
 import { inputOfRecord, rootOfRecord } from './requests/record-root.ts';
 import { RequestEnds, ROUTE_PLURALS } from './requests/request-ends.ts';
-import { disclosureOf, type ToldWalk } from './secrecy.ts';
+import { disclosureOf, type WalkDetails } from './secrecy.ts';
 
 const MAX_PODS = 10;
 const MAX_ACTIONS = 400;
 
 /** A packet walk as the cluster view gets it. */
-export interface CompleteWalk extends PacketWalk, ToldWalk {}
+export interface CompleteWalk extends PacketWalk, WalkDetails {}
 
 /** Of several requests on the walk's connection, it shows the newest. */
 export function completeWalk(cluster: Cluster, walk: PacketWalk): CompleteWalk {

@@ -22,8 +22,8 @@ import type { WhyParts } from './why-source.ts';
 
 export type Disclosure = typeof EVERYTHING;
 
-/** What a packet walk tells besides its hops. */
-export interface ToldWalk {
+/** The parts of a packet walk that a drill may hide. */
+export interface WalkDetails {
   /** Its steps and its path. Absent if its record is no longer kept. */
   readonly flow?: Flow;
   /** Tells `kubelab packet`, which may run in another process, to print only the first packet. */
@@ -58,7 +58,7 @@ const EVERYTHING = {
   flowSource: (source: FlowSource) => source,
   diagram: (diagram: Diagram) => diagram,
   call: (call: Call) => call,
-  walk: (flow: Flow): ToldWalk => ({ flow }),
+  walk: (flow: Flow): WalkDetails => ({ flow }),
 };
 
 const SYMPTOMS: Disclosure = {

@@ -132,6 +132,10 @@ export class PastFolder implements SavedPast {
 
   close(): Promise<void> {
     this.save();
+    return this.abandon();
+  }
+
+  abandon(): Promise<void> {
     this.#isClosed = true;
     return this.#saving;
   }

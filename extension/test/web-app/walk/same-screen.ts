@@ -68,7 +68,7 @@ async function reloadWindow(walk: Walk): Promise<boolean> {
   await tab.cluster.locator('.time-bar').waitFor();
   const notice = tab.cluster.locator('.reload-notice');
   if (!(await notice.isVisible())) return true;
-  await expect(notice).toContainText('history was too long');
+  await expect(notice).toContainText('would have taken too long');
   await notice.getByRole('button').click();
   const isLasting = (crumb: string) => /^(?:Application|Architecture|Legend|What if:|Deployment)/.test(crumb);
   const readTrail = async () => (await screenOf(walk)).place.trail;

@@ -235,6 +235,14 @@ test.each(['nfs: {server: 192.0.2.7, path: /db}', 'hostPath: {path: /db}'])(
   },
 );
 
+test('names both databases that read a changed Secret', async () => {
+  const first = database({ password: 'valueFrom: {secretKeyRef: {name: login, key: password}}' });
+  const text =
+    manifest('v1 Secret', 'login', 'stringData: {password: example}') + first + first.replace(/\bdb\b/g, 'users');
+  const { effects } = await triedChange(...edit(helm, text, 'password: example', 'password: changed'));
+  expect(effects.filter(({ fails }) => fails).map(({ others }) => others[0]?.name)).toEqual(['db', 'users']);
+});
+
 const WORKER = web({ container: 'envFrom: [{configMapRef: {name: settings}}]' }).replace(/---\napiVersion: v1.*/s, '');
 
 test("a remote base doesn't excuse the deletion of a ConfigMap that a pod needs", async () => {

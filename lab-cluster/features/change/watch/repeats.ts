@@ -41,12 +41,13 @@ function idsOf({ object, subjects = [], at }: Finding): readonly string[] {
   return [...(object ? [idOf(object)] : []), ...subjects.map(nameKey), ...(at ? [nameKey(at.object)] : [])];
 }
 
-function repeats({ kind, reason, fields = [], fails = false }: Finding, first: Finding): boolean {
+function repeats(finding: Finding, first: Finding): boolean {
+  const { kind, reason, fields = [], fails = false } = finding;
   // A failure without a name adds nothing to one that has a name.
   if (reason === 'broken' && fails && first.fails === true && kind === first.kind) return true;
   if (reason !== first.reason || (fails && first.fails !== true)) return false;
   // The run may also see the database ignore its new setting.
-  if (reason === 'set-at-first-start') return true;
+  if (reason === 'set-at-first-start') return deepEqual(finding.subjects?.[0], first.subjects?.[0]);
   // The run and the files can both show a mistake, and two containers can share a claim.
   if (causesIn('change').has(reason) && !OF_EACH_CONTAINER.includes(reason)) return false;
   return fields.length === 0 || !first.fields?.length || deepEqual(first.fields, fields);

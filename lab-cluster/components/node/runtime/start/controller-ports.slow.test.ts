@@ -34,7 +34,9 @@ test('a probe on the default port is an open question if an option has moved it'
   const moved = { ...TWO_PORTS, args: ['--healthz-port=7001'] };
   const { outcome, questions } = await triedProbe('quay.io/jetstack/cert-manager-webhook:v1.18.0', 6080, moved);
   expect(outcome).toBe('not-judged');
-  expect(questions[0]?.text).toContain('checks port 6080, but the option --healthz-port names port 7001');
+  expect(questions[0]?.text).toContain(
+    'checks port 6080, but the option --healthz-port moves the health check to port 7001',
+  );
 });
 
 test("a program of Argo CD doesn't answer on the port of another", async () => {

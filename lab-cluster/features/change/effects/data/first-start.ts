@@ -46,7 +46,7 @@ export function keptFromFirstStart(observed: Observed): readonly Finding[] {
         fields: [source ? ['data', source.key] : path],
         subjects: [objectNameOf(database)],
         others: source ? [objectNameOf(database)] : [],
-        text: `${subject} keeps the value of its first start in its data.${password ? ' Clients that start with the new password cannot log in.' : ''}`,
+        text: `${subject} still uses the value that it stored when it first started.${password ? ' Clients that start with the new password cannot log in.' : ''}`,
         advice: safe('Keep the old value, or change it in the database too'),
         fails: password !== undefined,
       },

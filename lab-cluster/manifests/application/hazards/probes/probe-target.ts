@@ -71,7 +71,7 @@ const causes = defineWording({
     because: `the probe checks port ${port}, but the container declares only port ${value}`,
   }),
   movedPort: ({ port, option, value }: { port: number; option: string; value: number }) => ({
-    because: `the probe checks port ${port}, but the option ${option} names port ${value}`,
+    because: `the probe checks port ${port}, but the option ${option} moves the health check to port ${value}`,
   }),
   unknownControllerPort: ({ port, container }: { port: number; container: Container }) => ({
     because: `the probe checks port ${port}, but nothing in the files says that ${container.image} listens there`,
