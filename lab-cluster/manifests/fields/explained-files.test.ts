@@ -159,6 +159,6 @@ describe('a note follows the value and its siblings', () => {
   test('a rule of a NetworkPolicy has no effect if policyTypes lacks its direction', () => {
     const text = `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: db }
 spec:\n  podSelector: {}\n  policyTypes: [Ingress]\n  egress:\n    - ports: [{ port: 53 }]\n`;
-    expect(noteOf(text, 'port: 53')).toBe('This has no effect, because policyTypes lacks Egress.');
+    expect(noteOf(text, 'port: 53')).toBe('This has no effect, because policyTypes doesn’t list Egress.');
   });
 });

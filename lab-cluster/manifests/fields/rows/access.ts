@@ -23,14 +23,12 @@ function listRows(name: string, note: (values: readonly string[], f: Field) => s
   const sentences = (f: Field, values: readonly string[], rule: string): Sentences | undefined => {
     const of = (list: string): readonly string[] => textsOf(f.at(`${rule}${list}`));
     const named = of('resourceNames').length === 0 ? '' : ` called ${listed(of('resourceNames'))}`;
-    const what = `${resources([...of('resources'), ...of('nonResourceURLs')])}${named}`;
+    const group = of('resources').length === 0 ? '' : ` in ${groups(of('apiGroups'))}`;
+    const what = `${resources([...of('resources'), ...of('nonResourceURLs')])}${named}${group}`;
+    const limit = named === '' ? '' : ' It only covers requests that name the object.';
     const verbs = of('verbs').includes('*') ? 'every action' : listed(of('verbs'), 8);
-    return values.length === 0
-      ? undefined
-      : [
-          note(values, f),
-          `This rule of ${f.owner} allows ${verbs} on ${what}. It takes a binding to grant that to anyone.`,
-        ];
+    const card = `This rule of ${f.owner} allows ${verbs} on ${what}.${limit}`;
+    return values.length === 0 ? undefined : [note(values, f), `${card} Nobody gets that without a binding.`];
   };
   return [
     row(name, API_SERVER, 'none', (f) => sentences(f, textsOf(f.value), '')),
@@ -39,13 +37,18 @@ function listRows(name: string, note: (values: readonly string[], f: Field) => s
 }
 
 function resources(names: readonly string[]): string {
-  return names.includes('*') ? 'every resource in its API groups' : listed(names);
+  return names.includes('*') ? 'every resource' : listed(names);
 }
 
 function groups(names: readonly string[]): string {
-  if (names.includes('*')) return 'The resources may be in any API group.';
-  if (names.length === 1 && names[0] === '') return 'Look in the core API group, which has pods and Services.';
-  return `Look in the API ${names.length === 1 ? 'group' : 'groups'} ${listed(names.map((name) => name || 'core'))}.`;
+  if (names.includes('*')) return 'any API group';
+  if (names.length === 1 && names[0] === '') return 'the core API group';
+  return `the API ${names.length === 1 ? 'group' : 'groups'} ${listed(names.map((name) => name || 'core'))}`;
+}
+
+function groupsNote(names: readonly string[]): string {
+  const isCore = names.length === 1 && names[0] === '';
+  return `This rule is for resources in ${groups(names)}${isCore ? ', such as pods and Services' : ''}.`;
 }
 
 function verbs(names: readonly string[], f: Field): string {
@@ -54,15 +57,22 @@ function verbs(names: readonly string[], f: Field): string {
   const targets = textsOf(f.at(`${rule}resources`));
   const isPlain = targets.length > 0 && !targets.some((name) => name.includes('/'));
   const [only = ''] = names.includes('*') ? ['*'] : names;
+  if (isPlain && names.length === 1 && itemsOf(f.at(`${rule}resourceNames`)).length > 0) {
+    if (only === 'create' || only === 'deletecollection')
+      return `With resourceNames, this doesn’t allow an ordinary ${only} request.`;
+    if (only === 'list' || only === 'watch') return `Allow ${only}, but only if the request selects a listed name.`;
+  }
   const meaning = only === '*' || (isPlain && names.length === 1) ? entryOf(VERBS, only) : undefined;
   return `Allow ${meaning ?? `the ${names.length === 1 ? 'action' : 'actions'} ${listed(names, 8)}`}.`;
 }
 
 const roleRows = below('rules[]', [
-  ...listRows('apiGroups', groups),
-  ...listRows('resources', (names) => `This rule covers ${resources(names)}.`),
+  ...listRows('apiGroups', groupsNote),
+  ...listRows('resources', (names) =>
+    names.includes('*') ? 'This rule covers every resource in its API groups.' : `This rule covers ${listed(names)}.`,
+  ),
   ...listRows('verbs', verbs),
-  ...listRows('resourceNames', (names) => `The rule covers only the listed names, such as ${names[0]}.`),
+  ...listRows('resourceNames', (names) => `Limit this rule to objects with a listed name, such as ${names[0]}.`),
   ...listRows('nonResourceURLs', (names) => `This rule covers ${listed(names)} on the API server.`),
 ]);
 
@@ -116,8 +126,8 @@ const accountRows = [
         `Pods that run as ${f.owner} get its token as a file, unless they opt out.`,
       ],
       false: [
-        'Its pods get no token for the Kubernetes API, unless they ask.',
-        `Pods that run as ${f.owner} get its token only if they ask for it.`,
+        'Its pods get no token for the Kubernetes API, unless they opt in.',
+        `Pods that run as ${f.owner} get its token only if they opt in.`,
       ],
     })),
   ),

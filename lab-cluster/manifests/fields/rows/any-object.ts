@@ -2,7 +2,7 @@
 import { listed } from '../../../base/text/phrases.ts';
 import { kindKeyOf } from '../../application/surroundings.ts';
 import type { Row, Sentences } from '../field-types.ts';
-import type { Field } from '../field.ts';
+import { type Field, sizeOf } from '../field.ts';
 import { label } from '../words/selectors.ts';
 import { entryOf, evenIfEmpty, row, rowsOf } from './define.ts';
 
@@ -12,7 +12,7 @@ const PURPOSES = {
   Deployment: 'keeps copies of a pod running, and updates them',
   ReplicaSet: 'keeps a set number of copies of a pod running',
   ReplicationController: 'keeps a set number of copies of a pod running',
-  StatefulSet: 'runs pods that each keep their own name and storage',
+  StatefulSet: 'runs pods that each keep their name, and can have their own storage',
   DaemonSet: 'runs one copy of a pod on every suitable node',
   Job: 'runs pods until their work is done',
   CronJob: 'starts a Job on a schedule',
@@ -23,7 +23,7 @@ const PURPOSES = {
   EndpointSlice: 'lists addresses behind a Service',
   Endpoints: 'lists the addresses behind the Service with the same name',
   ConfigMap: 'holds settings that pods can read as variables or files',
-  Secret: 'holds passwords, keys or other data that few should see',
+  Secret: 'holds passwords, keys or other sensitive data',
   Namespace: 'groups objects, so that their names don’t clash with others',
   PersistentVolumeClaim: 'asks for storage that can outlive a pod',
   PersistentVolume: 'is a piece of storage that a claim can use',
@@ -46,16 +46,20 @@ const PURPOSES = {
 
 function kindSentences(f: Field): Sentences | undefined {
   let purpose = entryOf(PURPOSES, kindKeyOf(f.object));
-  if (f.kind === 'Service' && f.at('/spec/type') === 'ExternalName') purpose = 'can be an alias for another DNS name';
-  if (f.kind === 'Service' && f.at('/spec/clusterIP') === 'None') purpose = 'is one stable name for changing pods';
-  const article = /^(?:[AEIOU]|HTTP)/.test(f.kind) ? 'An' : 'A';
+  let article = /^(?:[AEIOU]|HTTP)/.test(f.kind) ? 'An' : 'A';
+  if (kindKeyOf(f.object) === 'Service') {
+    if (f.at('/spec/clusterIP') === 'None') purpose = 'is one stable name for changing pods';
+    if (sizeOf(f.at('/spec/selector')) === 0) purpose = 'is a stable name for addresses that are listed separately';
+    if (f.at('/spec/type') === 'ExternalName') purpose = 'is an alias for another DNS name';
+    if (purpose !== PURPOSES.Service) article = 'This';
+  }
   return purpose === undefined ? undefined : [`${article} ${f.kind} ${purpose}.`, `${f.owner} ${purpose}.`];
 }
 
 function nameSentences(f: Field): Sentences {
   const first = Number(f.at('/spec/ordinals/start') ?? 0);
   const notes = {
-    Deployment: `Its pods will have names such as ${f.text}-65c4c-5g6g7.`,
+    Deployment: `Its pods will have names such as ${f.text}-66d47686b4-8jnkd.`,
     StatefulSet: `Its pods get numbered names, starting with ${f.text}-${first}.`,
     Service: `Pods in the same namespace can reach it by the name ${f.text}.`,
     Namespace: `Objects go in here when they say namespace: ${f.text}.`,
@@ -90,27 +94,27 @@ function labelSentences(f: Field): Sentences {
   return [
     isOnlyOwn
       ? `This labels the ${f.kind} itself, not its pods.`
-      : `Label the ${f.kind}, so that you can search for it.`,
-    `${f.owner} has the label ${label(f)}, so kubectl get -l ${label(f)} finds it.${isOnlyOwn ? ' Its pods get their labels from the template.' : ''}`,
+      : `Label the ${f.kind}, so that you and other tools can find it.`,
+    `${f.owner} has the label ${label(f)}, so kubectl get ${kindKeyOf(f.object).toLowerCase()} -l ${label(f)} finds it.${isOnlyOwn ? ' Its pods get their labels from the template.' : ''}`,
   ];
 }
 
 const ANNOTATIONS = {
   'kubernetes.io/change-cause': 'kubectl rollout history shows this text as the reason for the change.',
   'kubernetes.io/ingress.class': 'This is the older way to choose an ingress controller.',
-  'nginx.ingress.kubernetes.io/rewrite-target': 'Ask ingress-nginx to change the path before it passes a request on.',
-  'cert-manager.io/cluster-issuer': 'Ask cert-manager to get a certificate from this ClusterIssuer.',
-  'cert-manager.io/issuer': 'Ask cert-manager to get a certificate from this Issuer.',
-  'prometheus.io/scrape': 'Tell Prometheus whether to collect metrics here, if it’s set up to look for this.',
-  'prometheus.io/port': 'Tell Prometheus the port of the metrics, if it’s set up to look for this.',
-  'prometheus.io/path': 'Tell Prometheus the path of the metrics, if it’s set up to look for this.',
+  'nginx.ingress.kubernetes.io/rewrite-target': 'This asks ingress-nginx to rewrite the path of each request.',
+  'cert-manager.io/cluster-issuer': 'This asks cert-manager for a certificate from the named ClusterIssuer.',
+  'cert-manager.io/issuer': 'This asks cert-manager for a certificate from the named Issuer.',
+  'prometheus.io/scrape': 'This tells Prometheus whether to collect metrics here, if it’s set up to read this.',
+  'prometheus.io/port': 'This tells Prometheus the port of the metrics, if it’s set up to read this.',
+  'prometheus.io/path': 'This tells Prometheus the path of the metrics, if it’s set up to read this.',
 };
 
 /** The value never appears, because an annotation can hold a copy of a Secret. */
 export function annotationSentences(f: Field, holder: string): Sentences {
   const known = entryOf(ANNOTATIONS, f.key);
   return [
-    known ?? 'An annotation for the tools or people that look for it. Selectors ignore it.',
+    known ?? 'This annotation is a note for tools or people. Selectors ignore it.',
     `The annotation ${f.key} is on ${holder}. ${known ?? 'It has an effect only if a program looks for it.'}`,
   ];
 }

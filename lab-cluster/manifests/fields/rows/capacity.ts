@@ -16,8 +16,9 @@ function target(f: Field): string {
 }
 
 function scaling(f: Field, note: string): Sentences {
-  const range = `${f.textAt('/spec/minReplicas') || 1} and ${counted(Number(f.at('/spec/maxReplicas')), 'pod')}`;
-  return [note, `${f.owner} keeps ${target(f)} between ${range}. ${note}`];
+  const [min, max] = [Number(f.at('/spec/minReplicas') ?? 1), Number(f.at('/spec/maxReplicas'))];
+  const range = min === max ? `at exactly ${counted(max, 'pod')}` : `between ${min} and ${counted(max, 'pod')}`;
+  return [note, `${f.owner} keeps ${target(f)} ${range}. ${note}`];
 }
 
 function resourceName(name: string): string {
@@ -88,27 +89,22 @@ const autoscalerRows = below('spec', [
 function budget(f: Field, rule: string): Sentences {
   return [
     `Allow ${rule}.`,
-    `${f.owner} allows ${rule}. That holds up a node drain, but not a crash, a rollout or kubectl delete.`,
+    `${f.owner} allows ${rule}. A node drain respects that, but a crash, a rollout or kubectl delete doesn’t.`,
   ];
 }
 
+const NO_EVICTION = 'no eviction of a ready pod';
+
 const budgetRows = below('spec', [
-  row('minAvailable', DISRUPTION, 'tag', (f) =>
-    budget(
-      f,
-      isZero(f.text)
-        ? 'evictions even if no pod is left'
-        : `an eviction only if it leaves at least ${podShare(f.text, 'up')} ready`,
-    ),
-  ),
-  row('maxUnavailable', DISRUPTION, 'tag', (f) =>
-    budget(
-      f,
-      isZero(f.text)
-        ? 'no eviction of a ready pod'
-        : `an eviction only if it leaves at most ${podShare(f.text, 'up')} unavailable`,
-    ),
-  ),
+  row('minAvailable', DISRUPTION, 'tag', (f) => {
+    if (isZero(f.text)) return budget(f, 'evictions even if no pod is left');
+    if (f.text === '100%') return budget(f, NO_EVICTION);
+    return budget(f, `evicting a ready pod only if that leaves at least ${podShare(f.text, 'up')} ready`);
+  }),
+  row('maxUnavailable', DISRUPTION, 'tag', (f) => {
+    if (isZero(f.text)) return budget(f, NO_EVICTION);
+    return budget(f, `evicting a ready pod only if that leaves at most ${podShare(f.text, 'up')} unavailable`);
+  }),
   row('selector.matchLabels.*', DISRUPTION, 'tag', (f) => [
     `Protect the pods with ${f.hasSiblings ? 'all these labels' : 'this label'}${f.see('label')}.`,
     `${f.owner} protects the pods that have the label ${label(f)}${andTheOthers(f)}.`,
@@ -129,7 +125,7 @@ function quota(f: Field): Sentences | undefined {
   const note =
     resource === undefined
       ? `Limit the number of ${f.key.replace('count/', '')} ${where} to ${f.text}.`
-      : `All ${resourceName(resource)} ${side} ${where} may add up to ${amount.replace(/ of (?:memory|storage)$/, '')}.`;
+      : `All ${resourceName(resource)} ${side} ${where} may total at most ${amount.replace(/ of (?:memory|storage)$/, '')}.`;
   return [note, `${note} The API server rejects a new object that would exceed ${f.owner}.`];
 }
 
@@ -141,7 +137,7 @@ function limitRange(f: Field): Sentences | undefined {
       default: `A ${what} without its own limit gets a limit of ${amount}.`,
       defaultRequest: `A ${what} with neither a request nor a limit requests ${amount}.`,
       min: `Reject a ${what} that asks for less than ${amount}.`,
-      max: `Reject a ${what} that could use more than ${amount}.`,
+      max: `Reject a ${what} that ${what === 'claim' ? 'asks for' : 'could use'} more than ${amount}.`,
     },
     String(f.path.at(-2)),
   );

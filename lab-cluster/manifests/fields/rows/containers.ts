@@ -12,16 +12,16 @@ export const KUBELET: readonly Actor[] = ['kubelet'];
 function name(f: Field): Sentences {
   if (!f.isIn('initContainers'))
     return [
-      `Call this container ${f.text}, as in kubectl logs -c ${f.text}.`,
+      `Call this container ${f.text}, as in kubectl logs POD -c ${f.text}.`,
       `${upperFirst(f.pod)} has a container called ${f.text}. The name is yours to choose, and needn’t match the image.`,
     ];
   return f.at('restartPolicy') === 'Always'
     ? [
         `The sidecar ${f.text} starts before the main containers, and keeps running.`,
-        `In ${f.pod}, the sidecar ${f.text} starts first, and then runs beside the main containers.`,
+        `In ${f.pod}, the sidecar ${f.text} starts before the main containers, and then runs beside them.`,
       ]
     : [
-        `${f.text} runs first, and must succeed before the main containers start.`,
+        `The init container ${f.text} must succeed before the main containers start.`,
         `In ${f.pod}, the init container ${f.text} must finish successfully before the main containers start.`,
       ];
 }
@@ -31,9 +31,11 @@ function image(f: Field): Sentences | undefined {
   if (repository === undefined) return undefined;
   const { registry, path } = splitRegistry(repository);
   const what = textOf(registry === 'docker.io' ? path.replace(/^library\//, '') : path);
-  const from = registry === 'docker.io' ? 'Docker Hub' : textOf(registry);
+  const source = registry === 'docker.io' ? 'Docker Hub' : textOf(registry);
+  const from = f.at('imagePullPolicy') === 'Never' ? 'the node’s own images' : source;
   const isLatest = tag === undefined || tag === 'latest';
-  const tagged = isLatest ? 'in whichever version has the tag latest' : `version ${textOf(tag)}`;
+  const named = `${/^v?\d/.test(textOf(tag)) ? 'version' : 'with the tag'} ${textOf(tag)}`;
+  const tagged = isLatest ? 'in whichever version has the tag latest' : named;
   const version = digest === undefined ? tagged : 'in exactly the build with this digest';
   return [
     `Run ${what}, ${version}, from ${from}.`,
@@ -133,7 +135,7 @@ const startRows = [
     })),
   ),
   row('terminationMessagePath', KUBELET, 'card', (f) => [
-    `The program can leave its last words in ${f.text}.`,
+    `The program can leave a final message in ${f.text}.`,
     `When ${f.container} ends, the text in ${f.text} appears in the pod’s status.`,
   ]),
   row(
@@ -142,12 +144,12 @@ const startRows = [
     'card',
     byValue((f) => ({
       File: [
-        'Take the last message only from its file.',
-        `The status of ${f.container} gets its last message only from the file for that.`,
+        'Read the final message only from the termination message file.',
+        `When ${f.container} ends, its status shows only what it wrote to its termination message file.`,
       ],
       FallbackToLogsOnError: [
-        'If it fails without a last message, show the end of its log.',
-        `If ${f.container} fails and leaves no last message, its status shows the end of its log.`,
+        'If it fails without a final message, show the end of its log.',
+        `If ${f.container} fails and leaves no final message, its status shows the end of its log.`,
       ],
     })),
   ),
@@ -163,13 +165,18 @@ const startRows = [
 
 const portRows = below('ports[]', [
   row('containerPort', ['endpointslice-controller'], 'ports', (f) => [
-    `This documents the port of ${textOf(f.inContainer('name'))}. It doesn’t open anything.`,
-    `This says that ${f.container} listens on port ${f.text}. It doesn’t make it so: the program chooses its own port.`,
+    `Declare that the program listens on port ${f.text}. This line doesn’t open the port.`,
+    `This says that ${f.container} listens on port ${f.text}. The program chooses its own port, so make sure that the two match.`,
   ]),
-  row('name', ['endpointslice-controller'], 'ports', (f) => [
-    `Services and probes can say ${f.text} instead of ${f.textAt('containerPort')}.`,
-    `Port ${f.textAt('containerPort')} of ${f.container} is called ${f.text}, so Services and probes can use that name.`,
-  ]),
+  row('name', ['endpointslice-controller'], 'ports', (f) => {
+    const called = `Port ${f.textAt('containerPort')} of ${f.container} is called ${f.text}`;
+    if (f.isIn('initContainers') && f.inContainer('restartPolicy') !== 'Always')
+      return [`Call this port ${f.text}.`, `${called}. Services ignore the ports of an ordinary init container.`];
+    return [
+      `Services and probes can say ${f.text} instead of ${f.textAt('containerPort')}.`,
+      `${called}, so Services and probes can use that name.`,
+    ];
+  }),
   row('protocol', ['endpointslice-controller'], 'ports', (f) => [
     `This port is for ${f.text}.`,
     `Port ${f.textAt('containerPort')} of ${f.container} is declared for ${f.text}.`,
@@ -178,7 +185,7 @@ const portRows = below('ports[]', [
     f.number === 0
       ? undefined
       : [
-          `Also take port ${f.text} of the node, so no second copy fits there.`,
+          `Also use port ${f.text} of the node, so only one such pod fits on each node.`,
           `Port ${f.text} of the node leads to port ${f.textAt('containerPort')} of ${f.container}. So two such pods can’t share a node.`,
         ],
   ),
@@ -202,7 +209,7 @@ export const optionalSource = byValue((f) => {
   const missing = `the ${sourceKind(f)}${f.at('key') === undefined ? '' : ' or its key'} is missing`;
   return {
     true: [`Start even if ${missing}.`, `${upperFirst(f.pod)} starts even if ${missing}.`],
-    false: [`Don’t start while ${missing}.`, `${upperFirst(f.pod)} can’t use this, and waits, while ${missing}.`],
+    false: [`Don’t start while ${missing}.`, `${upperFirst(f.pod)} has to wait while ${missing}.`],
   };
 });
 
@@ -216,10 +223,12 @@ const variableRows = [
       row('value', KUBELET, 'card', (f) => {
         const [service] = f.others('name');
         const names = service === undefined ? '' : ` It points to ${service}${f.see('name')}.`;
-        const value = f.text === '' ? 'an empty text' : 'this value';
+        const value = f.text === '' ? 'an empty string' : 'this value';
+        const hasReference = /(?<!\$)\$\([\w.-]+\)/.test(String(f.value));
+        const filled = hasReference ? ' Kubernetes fills in each $(NAME) that is defined earlier.' : '';
         return [
-          `Set ${f.textAt('name')} to ${value}.${names}`,
-          `${upperFirst(f.container)} gets ${value} in its variable ${f.textAt('name')}.${names}`,
+          `Set ${f.textAt('name')} to ${value}.${filled}${names}`,
+          `${upperFirst(f.container)} gets ${value} in its variable ${f.textAt('name')}.${filled}${names}`,
         ];
       }),
     ),
@@ -242,13 +251,13 @@ const variableRows = [
       ];
     }),
     row('valueFrom.fieldRef.apiVersion', [], 'card', (f) => [
-      `Read the field’s path as in version ${f.text} of a pod.`,
-      `The path for ${f.textAt('../../name')} names a field in version ${f.text} of a pod, which is the only version.`,
+      `The fieldPath refers to version ${f.text} of the Pod API.`,
+      `The path for ${f.textAt('../../name')} names a field in version ${f.text} of the Pod API, which is the only version.`,
     ]),
-    row('valueFrom.resourceFieldRef.resource', KUBELET, 'card', (f) => [
-      `Set it to the container’s ${f.text}.`,
-      `The variable ${f.textAt('../../name')} tells the program the container’s ${f.text}.`,
-    ]),
+    row('valueFrom.resourceFieldRef.resource', KUBELET, 'card', (f) => {
+      const fact = `the ${f.text} of container ${f.textAt('containerName') || textOf(f.inContainer('name'))}`;
+      return [`Set it to ${fact}.`, `The variable ${f.textAt('../../name')} tells the program ${fact}.`];
+    }),
   ]),
   ...below('envFrom[]', [
     row('{configMapRef,secretRef}.name', KUBELET, 'line', (f) => [
@@ -296,7 +305,7 @@ const mountRows = below('volumeMounts[]', [
   ]),
   row('subPath', KUBELET, 'line', (f) => [
     `Mount only ${f.text} from the volume.`,
-    `${upperFirst(f.container)} sees only ${f.text} of the volume ${f.textAt('name')}. Changes to a ConfigMap or Secret don’t reach such a mount.`,
+    `${upperFirst(f.container)} sees only the file or folder ${f.text} from the volume ${f.textAt('name')}. Changes to a ConfigMap or Secret don’t reach such a mount.`,
   ]),
   row(
     'readOnly',

@@ -8,6 +8,11 @@ import { below, byValue, entryOf, evenIfEmpty, row, rowsOf } from './define.ts';
 const BINDER: readonly Actor[] = ['persistent-volume-binder'];
 
 function entry(f: Field, note: string, more: string): Sentences {
+  if (f.kind === 'Secret' && f.isIn('data') && f.at(`/stringData/${f.key}`) !== undefined)
+    return [
+      'This value isn’t used, because stringData has the same key.',
+      `${f.owner} takes the key ${f.key} from stringData, which wins over data.`,
+    ];
   const users = f.others('key');
   const used = users.length === 0 ? '' : ` ${listed(users, 3)} ${users.length === 1 ? 'uses' : 'use'} it.`;
   return [`${note}${used}`, `${f.owner} stores this value under the key ${f.key}. ${more}${used}`];
@@ -112,7 +117,7 @@ const claimRows = below('spec', [
   ),
   row('volumeName', BINDER, 'card', (f) => [
     `Ask for exactly the PersistentVolume ${f.text}${f.see('name')}.`,
-    `${claim(f)} binds to no other volume than PersistentVolume ${f.text}.`,
+    `${claim(f)} can bind only to PersistentVolume ${f.text}.`,
   ]),
 ]);
 
@@ -121,11 +126,11 @@ const reclaimPolicy = byValue((f) => {
   return {
     Retain: [
       'When the claim is deleted, keep the volume and its data.',
-      `When the claim of ${volume} is deleted, the data stays until you remove it.`,
+      `If you delete the claim of ${volume}, the data stays until you remove it.`,
     ],
     Delete: [
       'When the claim is deleted, delete the volume and its data too.',
-      `When the claim of ${volume} is deleted, the volume and its data go too.`,
+      `If you delete the claim of ${volume}, the volume and its data go too, if its driver can delete them.`,
     ],
   };
 });

@@ -16,16 +16,21 @@ function job(f: Field): string {
 const jobSpecRows = below('spec', [
   row('template', JOB, 'pods', (f) => [
     'Each pod is made from what follows.',
-    `${job(f)} makes each of its pods from this pattern.`,
+    `${job(f)} makes each of its pods from this template.`,
   ]),
-  row('completions', JOB, 'pods', (f) =>
-    f.number === 0
+  row('completions', JOB, 'pods', (f) => {
+    if (f.at('successPolicy') !== undefined)
+      return [
+        `Run ${counted(f.number, 'numbered pod')}. The successPolicy can end the Job before all have succeeded.`,
+        `${job(f)} runs ${counted(f.number, 'numbered pod')}, but is done as soon as it meets its successPolicy.`,
+      ];
+    return f.number === 0
       ? ['The Job is done at once, without running a pod.', `${job(f)} needs no pod to succeed, so it runs none.`]
       : [
           `The Job is done when ${counted(f.number, 'pod')} ${f.number === 1 ? 'has' : 'have'} succeeded.`,
           `${job(f)} starts pods until ${f.number} ${f.number === 1 ? 'has' : 'have'} succeeded, unless it gives up first.`,
-        ],
-  ),
+        ];
+  }),
   row('parallelism', JOB, 'pods', (f) =>
     f.number === 0
       ? ['Run no pods until you raise this number.', `${job(f)} is on hold, because it may run no pods.`]
@@ -34,14 +39,15 @@ const jobSpecRows = below('spec', [
           `${job(f)} runs at most ${counted(f.number, 'pod')} at a time.`,
         ],
   ),
-  row('backoffLimit', JOB, 'card', (f) =>
-    f.number === 0
-      ? ['Give up at the first failure.', `${job(f)} doesn’t retry. One failure marks it as failed.`]
+  row('backoffLimit', JOB, 'card', (f) => {
+    const policy = f.at('podFailurePolicy') === undefined ? '' : ' The podFailurePolicy can make exceptions.';
+    return f.number === 0
+      ? [`Give up at the first failure.${policy}`, `${job(f)} doesn’t retry. One failure marks it as failed.${policy}`]
       : [
-          `After a failure, retry at most ${times(f.number)}. Then give up.`,
-          `${job(f)} allows ${f.number} ${f.number === 1 ? 'retry' : 'retries'} before it’s marked as failed.`,
-        ],
-  ),
+          `Retry at most ${times(f.number)} for the whole Job, and then give up.${policy}`,
+          `${job(f)} allows up to ${f.number} ${f.number === 1 ? 'retry' : 'retries'} before it’s marked as failed.${policy}`,
+        ];
+  }),
   row('activeDeadlineSeconds', JOB, 'card', (f) => [
     `Stop the Job and mark it as failed if it runs for more than ${duration(f.number)}.`,
     `${job(f)} has ${duration(f.number)} in all, including retries. Then its pods are stopped, and it fails.`,
@@ -73,7 +79,7 @@ const jobSpecRows = below('spec', [
     JOB,
     'card',
     byValue((f) => ({
-      true: ['Run no pods until this is false.', `${job(f)} is suspended. It starts no pods, and stops any that run.`],
+      true: ['Put the Job on hold for now.', `${job(f)} is suspended. It starts no pods, and stops any that run.`],
       false: ['The Job isn’t on hold.', `${job(f)} isn’t suspended, so it may start its pods.`],
     })),
   ),
@@ -82,18 +88,18 @@ const jobSpecRows = below('spec', [
 const cronJobRows = below('spec', [
   row('schedule', CRON_JOB, 'facts', (f) => {
     const when = scheduleWords(String(f.value));
-    const zone = f.textAt('timeZone') || 'the controller manager, which is usually UTC';
+    const zone = f.textAt('timeZone') || 'of the controller manager, which is usually UTC';
     const isSuspended = f.at('suspend') === true;
     return when === undefined
       ? undefined
       : [
           `${isSuspended ? 'Once it’s resumed, start' : 'Start'} a Job ${when}.`,
-          `${f.owner} ${isSuspended ? 'is suspended, or it would start' : 'starts'} a Job ${when}. It uses the time zone of ${zone}.`,
+          `${f.owner} ${isSuspended ? 'is suspended, or it would start' : 'starts'} a Job ${when}. It uses the time zone ${zone}.`,
         ];
   }),
   row('timeZone', CRON_JOB, 'facts', (f) => [
     `Read the schedule in the time zone ${f.text}.`,
-    `The times in the schedule of ${f.owner} are those of the time zone ${f.text}.`,
+    `${f.owner} reads the times in its schedule as local times in ${f.text}.`,
   ]),
   row(
     'concurrencyPolicy',
@@ -111,10 +117,13 @@ const cronJobRows = below('spec', [
       ],
     })),
   ),
-  row('startingDeadlineSeconds', CRON_JOB, 'card', (f) => [
-    `Skip a run that can’t start within ${duration(f.number)} of its time.`,
-    `If ${f.owner} is more than ${duration(f.number)} late for a run, it skips that run.`,
-  ]),
+  row('startingDeadlineSeconds', CRON_JOB, 'card', (f) => {
+    const risk = f.number < 10 ? ' With less than 10 seconds, runs can be missed.' : '';
+    return [
+      `Skip a run that can’t start within ${duration(f.number)} of its scheduled time.${risk}`,
+      `If ${f.owner} is more than ${duration(f.number)} late for a run, it skips that run.${risk}`,
+    ];
+  }),
   row('{successfulJobsHistoryLimit,failedJobsHistoryLimit}', CRON_JOB, 'card', (f) => {
     const noun = f.key.startsWith('failed') ? 'failed Job' : 'successful Job';
     const kept = f.number === 0 ? `no ${noun}s` : `the last ${counted(f.number, noun).replace(/^1 /, '')}`;
@@ -131,7 +140,7 @@ const cronJobRows = below('spec', [
   ),
   row('jobTemplate', CRON_JOB, 'pods', (f) => [
     'Each Job is made from what follows.',
-    `Each time ${f.owner} is due, it creates a Job from this pattern.`,
+    `Each time ${f.owner} is due, it creates a Job from this template.`,
   ]),
 ]);
 

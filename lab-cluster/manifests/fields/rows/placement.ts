@@ -40,7 +40,7 @@ function podTermRows(prefix: string): readonly PartialRow[] {
     row('labelSelector.matchLabels.*', SCHEDULER, 'pods', (f) => {
       const aim = f.isIn('podAntiAffinity') ? 'away from' : 'close to';
       return [
-        `The pods to stay ${aim} have this label.`,
+        `Stay ${aim} the pods with ${f.hasSiblings ? 'all these labels' : 'this label'}.`,
         `${upperFirst(f.pod)} wants to stay ${aim} the pods that have the label ${label(f)}${andTheOthers(f)}.`,
       ];
     }),
@@ -52,17 +52,17 @@ const affinityRows = [
   row(`affinity.{nodeAffinity,podAffinity,podAntiAffinity}.{${REQUIRED},${PREFERRED}}`, SCHEDULER, 'pods', (f) =>
     f.key === REQUIRED
       ? [
-          'This is a must: without a fitting node, the pod waits.',
-          `${upperFirst(f.pod)} stays Pending until a node meets this rule. Once it runs, the rule no longer moves it.`,
+          'This is required: if no node fits, the pod waits.',
+          `${upperFirst(f.pod)} stays Pending until a node meets this rule. A pod that already runs isn’t checked again.`,
         ]
       : [
-          'This is only a wish: without a fitting node, the pod runs elsewhere.',
+          'This is only a preference: the pod can also run on other nodes.',
           `For ${f.pod}, the scheduler favours the nodes that meet these rules, but it can choose another.`,
         ],
   ),
   row(`affinity.{nodeAffinity,podAffinity,podAntiAffinity}.${PREFERRED}[].weight`, SCHEDULER, 'pods', (f) => [
-    `This wish has a weight of ${f.text}, on a scale from 1 to 100.`,
-    `When the scheduler compares nodes for ${f.pod}, this wish has a weight of ${f.text}, on a scale from 1 to 100.`,
+    `This preference has a weight of ${f.text}, on a scale from 1 to 100.`,
+    `When the scheduler compares nodes for ${f.pod}, this preference has a weight of ${f.text}, on a scale from 1 to 100.`,
   ]),
   ...expressionRows(`affinity.nodeAffinity.${REQUIRED}.nodeSelectorTerms[]`, SCHEDULER, 'node'),
   ...expressionRows(`affinity.nodeAffinity.${PREFERRED}[].preference`, SCHEDULER, 'node'),
@@ -121,7 +121,8 @@ const spreadRows = below('topologySpreadConstraints[]', [
   ]),
   row('maxSkew', SCHEDULER, 'pods', (f) => {
     const verb = f.at('whenUnsatisfiable') === 'ScheduleAnyway' ? 'should' : 'may';
-    const rule = `a ${domain(f.textAt('topologyKey'))} ${verb} be at most ${counted(f.number, 'pod')} ahead of the emptiest`;
+    const gap = counted(f.number, 'pod');
+    const rule = `a ${domain(f.textAt('topologyKey'))} ${verb} have at most ${gap} more than the emptiest one`;
     return [`${upperFirst(rule)}.`, `When the scheduler places ${f.pod}, ${rule}.`];
   }),
   row(
@@ -133,11 +134,11 @@ const spreadRows = below('topologySpreadConstraints[]', [
         'If that isn’t possible, the pod waits.',
         `${upperFirst(f.pod)} stays Pending rather than make the spread too uneven.`,
       ],
-      ScheduleAnyway: ['If that isn’t possible, run the pod anyway.', `For ${f.pod}, an even spread is only a wish.`],
+      ScheduleAnyway: ['If that isn’t possible, run the pod anyway.', `For ${f.pod}, an even spread is only a goal.`],
     })),
   ),
   row('labelSelector.matchLabels.*', SCHEDULER, 'pods', (f) => [
-    'The pods to spread have this label.',
+    `Spread the pods with ${f.hasSiblings ? 'all these labels' : 'this label'}.`,
     `To spread ${f.pod}, the scheduler counts the pods that have the label ${label(f)}${andTheOthers(f)}.`,
   ]),
 ]);
@@ -159,7 +160,7 @@ export const placementRows: readonly PartialRow[] = [
   ]),
   row('priorityClassName', ['kube-apiserver'], 'pods', (f) => [
     `Give the pod the priority of PriorityClass ${f.text}${f.see('name')}.`,
-    `${upperFirst(f.pod)} gets its priority from PriorityClass ${f.text}. When room is short, a higher priority goes first.`,
+    `${upperFirst(f.pod)} gets its priority from PriorityClass ${f.text}. When the nodes are full, pods with a higher priority go first.`,
   ]),
   ...affinityRows,
   ...tolerationRows,

@@ -1,7 +1,7 @@
 // The rows of a pod, which also serve the pod template of every workload.
 import { listed, upperFirst } from '../../../base/text/phrases.ts';
 import type { Row, Sentences } from '../field-types.ts';
-import type { Field } from '../field.ts';
+import { type Field, sizeOf } from '../field.ts';
 import { bytes, duration, isZero } from '../words/amounts.ts';
 import { label } from '../words/selectors.ts';
 import { annotationSentences } from './any-object.ts';
@@ -25,7 +25,7 @@ function dataKind(f: Field): string {
 }
 
 function dataVolume(f: Field): Sentences {
-  const keys = f.at('items') === undefined ? 'each key' : 'each listed key';
+  const keys = sizeOf(f.at('items')) === 0 ? 'each key' : 'each listed key';
   return [
     `Turn ${keys} of ${dataKind(f)} ${f.text}${f.see('name')} into a file.`,
     `In ${f.pod}, this volume has a read-only file for ${keys} of ${dataKind(f)} ${f.text}.`,
@@ -76,7 +76,7 @@ const volumeRows = below('volumes[]', [
   row('{configMap,secret,projected}.defaultMode', KUBELET, 'card', (f) => {
     const mode = f.number.toString(8).padStart(3, '0');
     return [
-      `Give the files the permissions ${mode}, as chmod writes them.`,
+      `Give the files the permissions ${mode} (octal, as in chmod).`,
       `The files in the volume ${f.textAt('../name')} get the permissions ${mode} (octal) by default.`,
     ];
   }),
@@ -91,7 +91,7 @@ const volumeRows = below('volumes[]', [
     byValue((f) => ({
       true: [
         'Containers can read this storage, but not change it.',
-        `${upperFirst(f.pod)} can’t write to the storage of ${f.textAt('claimName')}.`,
+        `In ${f.pod}, the storage of the claim ${f.textAt('claimName')} is read-only.`,
       ],
       false: [
         'Leave it to each mount whether it’s read-only.',
@@ -118,19 +118,19 @@ const volumeRows = below('volumes[]', [
 
 const restartPolicy = byValue((f) => ({
   Always: [
-    'Restart a container whenever it ends, even after success.',
+    'Restart a main container whenever it ends, even after success.',
     `In ${f.pod}, the kubelet restarts a main container whenever it ends.`,
   ],
   OnFailure: [
-    'Restart a container only if it fails.',
+    'Restart a main container only if it fails.',
     `In ${f.pod}, the kubelet restarts a container that fails, in the same pod.`,
   ],
   Never: f.kind.endsWith('Job')
     ? [
-        'Don’t restart a container. A retry gets a new pod.',
+        'Don’t restart a main container. A retry gets a new pod.',
         `A failed pod of ${f.owner} stays failed. If the Job retries, it creates a new pod.`,
       ]
-    : ['Don’t restart a container that ends.', `When a container of ${f.owner} ends, it stays that way.`],
+    : ['Don’t restart a main container that ends.', `When a main container of ${f.owner} ends, it stays stopped.`],
 }));
 
 function sharedWithNode(what: string): Row['sentences'] {
@@ -139,10 +139,7 @@ function sharedWithNode(what: string): Row['sentences'] {
       `Share the node’s ${what}.`,
       `${upperFirst(f.pod)} shares the ${what} of its node, instead of having its own.`,
     ],
-    false: [
-      `Don’t share the node’s ${what}.`,
-      `${upperFirst(f.pod)} is kept apart from the ${what} of its node, as usual.`,
-    ],
+    false: [`Don’t share the node’s ${what}.`, `${upperFirst(f.pod)} has its own ${what}, as usual.`],
   }));
 }
 
@@ -155,7 +152,7 @@ const specRows = [
           `${upperFirst(f.pod)} gets no time to finish its work when it’s deleted.`,
         ]
       : [
-          `Give the pod ${duration(f.number)} to shut down, and then kill it.`,
+          `Give the pod up to ${duration(f.number)} to shut down before it’s killed.`,
           `${upperFirst(f.pod)} gets ${duration(f.number)} to finish when it’s deleted. Any program that still runs is then killed.`,
         ],
   ),
@@ -178,7 +175,7 @@ const specRows = [
       ],
       false: [
         'Don’t add the usual token for the Kubernetes API.',
-        `${upperFirst(f.pod)} doesn’t get the token of its ServiceAccount automatically.`,
+        `${upperFirst(f.pod)} starts without its ServiceAccount’s token, unless a volume adds one.`,
       ],
     })),
   ),
@@ -206,7 +203,7 @@ const specRows = [
     })),
   ),
   row('hostname', KUBELET, 'card', (f) =>
-    f.kind === 'StatefulSet' || f.at('hostNetwork') === true
+    f.kind === 'StatefulSet' || f.at('../../completionMode') === 'Indexed' || f.at('hostNetwork') === true
       ? undefined
       : [`Inside the pod, the host name is ${f.text}.`, `The programs in ${f.pod} see ${f.text} as their host name.`],
   ),

@@ -16,8 +16,8 @@ function rule(sentences: Row['sentences']): Row['sentences'] {
     return textsOf(f.at('/spec/policyTypes')).includes(type)
       ? sentences(f)
       : [
-          `This has no effect, because policyTypes lacks ${type}.`,
-          `${f.owner} ignores this rule, because its policyTypes lacks ${type}.`,
+          `This has no effect, because policyTypes doesn’t list ${type}.`,
+          `${f.owner} ignores this rule, because its policyTypes doesn’t list ${type}.`,
         ];
   };
 }
@@ -28,7 +28,7 @@ function allows(f: Field, peers: string, exactly = peers): Sentences {
   const ports = sizeOf(f.at(`/spec/${f.path[1]}/${f.path[2]}/ports`)) > 0 ? ', on this rule’s ports' : '';
   return [
     `Allow connections ${direction} ${peers}${ports}.`,
-    `For its pods, ${f.owner} allows connections ${direction} ${exactly}${ports}.`,
+    `For the pods that it selects, ${f.owner} allows connections ${direction} ${exactly}${ports}.`,
   ];
 }
 
@@ -38,7 +38,7 @@ function types(f: Field, names: readonly string[]): Sentences | undefined {
     ? undefined
     : [
         `Block ${directions} connections, unless a policy allows them.`,
-        `The pods of ${f.owner} get only those ${directions} connections that some policy allows. The network plugin must support this.`,
+        `For the pods that it selects, ${f.owner} blocks ${directions} connections unless a policy allows them. This needs a network plugin that enforces policies.`,
       ];
 }
 
@@ -51,7 +51,7 @@ function peerLabel(f: Field): Sentences {
     return allows(f, `${pods} in namespaces ${labels}`, `${pods} in the namespaces ${exactly}`);
   }
   const where = f.at('../../namespaceSelector') === undefined ? 'this namespace' : 'the selected namespaces';
-  return allows(f, `pods ${labels} in ${where}`, `the pods in ${where} ${exactly}`);
+  return allows(f, `pods ${labels} in ${where}`, `the pods that are in ${where} and ${exactly.replace('that ', '')}`);
 }
 
 function emptyPeer(f: Field): Sentences | undefined {

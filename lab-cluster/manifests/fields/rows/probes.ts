@@ -35,7 +35,7 @@ function summary(f: Field): Sentences {
     ];
   return f.key === 'livenessProbe'
     ? [
-        `Check ${period} that it still works. If not, ${consequence(f)}.`,
+        `Check ${period} that it still works. After ${failures}, ${consequence(f)}.`,
         `The kubelet checks ${period} that ${f.container} still works. ${then}`,
       ]
     : [
@@ -55,8 +55,8 @@ function commandWord(f: Field): Sentences {
 
 const checkRows = below(PROBES, [
   row('httpGet.path', KUBELET, 'pods', (f) => {
-    // A query can hold a token.
-    const [path] = f.text.split('?');
+    // A query, a fragment or a pasted URL can hold a password, so only a plain path is repeated.
+    const path = /^[\w./-]+$/.test(f.text) ? f.text : 'this path';
     return [
       `Request ${path}. A status from 200 to 399 passes.`,
       `${upperFirst(probe(f))} requests ${path}, and passes if the status is from 200 to 399.`,
@@ -64,7 +64,7 @@ const checkRows = below(PROBES, [
   }),
   row('httpGet.port', KUBELET, 'pods', (f) => [
     `Send the check to ${port(f)}${f.see('port')}.`,
-    `${upperFirst(probe(f))} calls ${port(f)} directly, without going through a Service.`,
+    `${upperFirst(probe(f))} calls ${port(f)} ${f.textAt('host') === '' ? 'directly, without going through a Service' : 'at the address in its host field'}.`,
   ]),
   row('httpGet.scheme', KUBELET, 'pods', (f) => {
     const how = f.text === 'HTTPS' ? 'HTTPS, without checking the certificate' : 'plain HTTP';
@@ -92,7 +92,7 @@ const checkRows = below(PROBES, [
       ? ['Add no delay before the first check.', `${upperFirst(probe(f))} has no extra delay before its first check.`]
       : [
           `Wait at least ${duration(f.number)} before the first check.`,
-          `${upperFirst(probe(f))} leaves it alone for at least ${duration(f.number)} after it starts.`,
+          `${upperFirst(probe(f))} first runs at least ${duration(f.number)} after the container starts.`,
         ],
   ),
   row('periodSeconds', KUBELET, 'pods', (f) => [
@@ -108,7 +108,7 @@ const checkRows = below(PROBES, [
     const span = f.number === 1 ? '' : ` (about ${duration(f.number * Number(f.at('periodSeconds') ?? 10))})`;
     return [
       `After ${failures}${span}, ${consequence(f)}.`,
-      `After ${failures} of ${probe(f)}${span}, the kubelet will ${consequence(f)}.`,
+      `If ${probe(f)} has ${failures}${span}, the kubelet will ${consequence(f)}.`,
     ];
   }),
   row('successThreshold', KUBELET, 'pods', (f) => {

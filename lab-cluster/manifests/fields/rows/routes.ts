@@ -11,6 +11,11 @@ function host(name: string): string {
   return name.startsWith('*.') ? `subdomains of ${name.slice(2)}` : name;
 }
 
+/** In an Ingress, a wildcard stands for exactly one DNS label. In the Gateway API, it can stand for several. */
+function ingressHost(name: string): string {
+  return name.startsWith('*.') ? `direct ${host(name)}` : name;
+}
+
 /** `path` is the value that the type applies to. */
 function pathTypes(f: Field, path: string): Readonly<Record<string, Sentences>> {
   const prefix: Sentences =
@@ -61,8 +66,8 @@ const ingressRows = below('spec', [
     `${f.owner} is for the controller of IngressClass ${f.text}. Without a controller, an Ingress does nothing.`,
   ]),
   row('rules[].host', INGRESS, 'facts', (f) => [
-    `This rule is for requests to ${host(f.text)}.`,
-    `This rule of ${f.owner} is for requests to ${host(f.text)}. You must point DNS at the ingress controller yourself.`,
+    `This rule is for requests to ${ingressHost(f.text)}.`,
+    `This rule of ${f.owner} is for requests to ${ingressHost(f.text)}. You must point DNS at the ingress controller yourself.`,
   ]),
   row('rules[].http.paths[].path', INGRESS, 'facts', (f) => [
     `Compare the request’s path with ${f.text}.`,
@@ -76,12 +81,12 @@ const ingressRows = below('spec', [
   ),
   ...backendRows,
   row('tls[].hosts', INGRESS, 'facts', (f) => {
-    const hosts = listed(textsOf(f.value).map(host));
+    const hosts = listed(textsOf(f.value).map(ingressHost));
     return hosts === '' ? undefined : [`Serve HTTPS for ${hosts}.`, `${f.owner} serves HTTPS for ${hosts}.`];
   }),
   row('tls[].hosts[]', INGRESS, 'facts', (f) => [
     `The certificate must be valid for ${f.text}.`,
-    `${f.owner} serves HTTPS for ${host(f.text)}, so its certificate must cover that name.`,
+    `${f.owner} serves HTTPS for ${ingressHost(f.text)}, so its certificate must cover that name.`,
   ]),
   row('tls[].secretName', INGRESS, 'line', (f) => [
     `Take the certificate and its key from Secret ${f.text}${f.see('name')}.`,
@@ -143,8 +148,8 @@ const httpRouteRows = below('spec', [
     `${f.owner} looks for ${f.textAt('name')} in the namespace ${f.text}.`,
   ]),
   row('parentRefs[].sectionName', GATEWAY, 'line', (f) => [
-    `Attach only to its part called ${f.text}.`,
-    `${f.owner} attaches only to the listener or port ${f.text} of ${f.textAt('name')}.`,
+    `Attach only to its ${f.at('kind') === 'Service' ? 'port' : 'listener'} called ${f.text}.`,
+    `${f.owner} attaches only to the ${f.at('kind') === 'Service' ? 'port' : 'listener'} ${f.text} of ${f.textAt('name')}.`,
   ]),
   row('hostnames', GATEWAY, 'facts', (f) => {
     const hosts = listed(textsOf(f.value).map(host));

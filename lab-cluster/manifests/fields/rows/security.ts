@@ -8,6 +8,12 @@ import { below, byValue, type PartialRow, row } from './define.ts';
 /** `predicate` continues `Container nginx …`. A container's own setting wins over that of its pod. */
 function about(f: Field, note: string, predicate: string): Sentences {
   const isOwn = f.isIn('containers') || f.isIn('initContainers');
+  const isRestriction = f.path.includes('drop') || (f.isIn('seccompProfile') && f.text === 'RuntimeDefault');
+  if (isOwn && isRestriction && f.inContainer('securityContext', 'privileged') === true)
+    return [
+      'This has no effect, because the container is privileged.',
+      `${upperFirst(f.container)} is privileged, so this restriction doesn’t apply to it.`,
+    ];
   return [
     note,
     isOwn
@@ -44,7 +50,7 @@ const sharedRows = [
     byValue((f) => ({
       RuntimeDefault: about(
         f,
-        'Block the risky system calls on the runtime’s default list.',
+        'Block risky system calls with the runtime’s default filter.',
         'asks for the runtime’s default filter for system calls',
       ),
       Unconfined: about(f, 'Don’t filter system calls.', 'runs without a filter for system calls'),
@@ -62,9 +68,12 @@ function capabilities(f: Field, names: readonly string[]): Sentences | undefined
   const noun = names.length === 1 ? 'capability' : 'capabilities';
   const which = names.includes('ALL') ? 'all Linux capabilities' : `the Linux ${noun} ${listed(names)}`;
   const idea = 'Each capability is one of the special powers of root';
+  const hasAdded = textsOf(f.inContainer('securityContext', 'capabilities', 'add')).length > 0;
+  const dropped = names.includes('ALL') && hasAdded ? `${which}, except those under add` : which;
+  const caveat = 'A program that isn’t root usually can’t use an added one';
   return f.path.includes('drop')
-    ? about(f, `Take away ${which}.`, `gives up ${which}. ${idea}`)
-    : about(f, `Grant ${which}.`, `gets ${which}. ${idea}`);
+    ? about(f, `Take away ${dropped}.`, `gives up ${dropped}. ${idea}`)
+    : about(f, `Grant ${which}.`, `gets ${which}. ${idea}. ${caveat}`);
 }
 
 export const containerSecurityRows: readonly PartialRow[] = below('securityContext', [
@@ -93,10 +102,10 @@ export const containerSecurityRows: readonly PartialRow[] = below('securityConte
     byValue((f) => ({
       false: about(
         f,
-        'Stop programs from gaining privileges, as sudo would.',
+        'Stop programs such as sudo from gaining more privileges.',
         'can’t gain more privileges than it started with',
       ),
-      true: about(f, 'Let programs gain privileges, as sudo does.', 'may gain more privileges than it started with'),
+      true: about(f, 'Let programs such as sudo gain privileges.', 'may gain more privileges than it started with'),
     })),
   ),
   row(
@@ -123,7 +132,7 @@ export const podSecurityRows: readonly PartialRow[] = below('securityContext', [
     `The programs in ${f.pod} also belong to group ${f.text}, so they can use its files.`,
   ]),
   row('fsGroup', KUBELET, 'card', (f) => [
-    `Let group ${f.text} own the volumes that support it, and join that group.`,
+    `Run with the extra group ${f.text}, which also owns the volumes that support this.`,
     `The programs in ${f.pod} also belong to group ${f.text}. Volumes that support it are handed to that group.`,
   ]),
 ]);

@@ -1,6 +1,6 @@
 // The rows of a Service.
 import type { Row, Sentences } from '../field-types.ts';
-import type { Field } from '../field.ts';
+import { type Field, sizeOf } from '../field.ts';
 import { andTheOthers, label } from '../words/selectors.ts';
 import { below, byValue, evenIfEmpty, row, rowsOf } from './define.ts';
 
@@ -17,6 +17,10 @@ function isHeadless(f: Field): boolean {
   return f.at('/spec/clusterIP') === 'None';
 }
 
+function hasSelector(f: Field): boolean {
+  return sizeOf(f.at('/spec/selector')) > 0;
+}
+
 function target(f: Field): string {
   const port = f.at('targetPort') ?? f.at('port');
   return typeof port === 'number' ? `port ${port}` : `the port called ${f.textAt('targetPort')}`;
@@ -25,7 +29,9 @@ function target(f: Field): string {
 function selector(f: Field): Sentences {
   if (isAlias(f)) return IGNORED;
   const pods = f.at('/spec/publishNotReadyAddresses') === true ? 'pods' : 'ready pods';
-  const [verb, does] = isHeadless(f) ? ['List', 'lists'] : ['Send requests to', 'sends its requests to'];
+  const [verb, does] = isHeadless(f)
+    ? ['Point its DNS name at', 'points its DNS name at']
+    : ['Send requests to', 'sends its requests to'];
   return [
     `${verb} the ${pods} with ${f.hasSiblings ? 'all these labels' : 'this label'}${f.see('label')}.`,
     `${f.owner} ${does} the ${pods} that have the label ${label(f)}${andTheOthers(f)}.`,
@@ -39,27 +45,27 @@ function port(f: Field): Sentences {
       'This announces a port. Clients call the pods directly.',
       `${f.owner} is headless, so nothing forwards port ${f.text}. Clients must call the port on which the pod listens.`,
     ];
-  const isSame = f.at('/spec/selector') !== undefined && !f.isWritten('targetPort');
+  const isSame = hasSelector(f) && !f.isWritten('targetPort');
   return [
     `Clients call port ${f.text} of the Service${isSame ? ', and reach the same port of a pod' : ''}.`,
-    `Clients call ${f.name}:${f.text}.${f.at('/spec/selector') === undefined ? '' : ` ${f.owner} passes that on to a pod, on ${target(f)}.`}`,
+    `Clients call ${f.name}:${f.text}.${hasSelector(f) ? ` ${f.owner} forwards that to a pod, on ${target(f)}.` : ''}`,
   ];
 }
 
 function targetPort(f: Field): Sentences {
   if (isAlias(f)) return IGNORED;
-  if (f.at('/spec/selector') === undefined)
+  if (!hasSelector(f))
     return [
       'Without a selector, the Service’s EndpointSlices decide the port.',
       `${f.owner} has no selector, so its requests go to the port in its EndpointSlices.`,
     ];
   if (isHeadless(f))
     return [
-      `The pods are listed with ${target(f)}${f.see('port')}.`,
+      `Announce that the pods listen on ${target(f)}${f.see('port')}.`,
       `${f.owner} lists its pods with ${target(f)}. It’s headless, so it doesn’t translate ports.`,
     ];
   return [
-    `Their requests go to a pod, on ${target(f)}${f.see('port')}.`,
+    `Forward the traffic to a pod, on ${target(f)}${f.see('port')}.`,
     `${f.owner} passes requests for its port ${f.textAt('port')} on to a pod, on ${target(f)}. The program must listen there.`,
   ];
 }
@@ -95,26 +101,25 @@ export const serviceRows: readonly Row[] = rowsOf(
         ? undefined
         : [
             `Open port ${f.text} on every node.`,
-            `Port ${f.text} of any node leads to port ${f.textAt('port')} of ${f.owner}.`,
+            `Port ${f.text} of any node${f.at('/spec/externalTrafficPolicy') === 'Local' ? ' that runs one of its pods' : ''} leads to port ${f.textAt('port')} of ${f.owner}.`,
           ],
     ),
     row('ports[].name', ['endpointslice-controller', 'kube-proxy'], 'ports', (f) => [
       `Call this port ${f.text}, so that other objects can refer to it.`,
       `Port ${f.textAt('port')} of ${f.owner} is called ${f.text}. With several ports, each one needs a name.`,
     ]),
-    row('ports[].protocol', ['kube-proxy'], 'ports', (f) => [
-      `This port carries ${f.text}.`,
-      `Port ${f.textAt('port')} of ${f.owner} is for ${f.text} only.`,
-    ]),
+    row('ports[].protocol', ['kube-proxy'], 'ports', (f) =>
+      isAlias(f) ? IGNORED : [`This entry is for ${f.text}.`, `${f.owner} uses ${f.text} on port ${f.textAt('port')}.`],
+    ),
     row('ports[].appProtocol', ['endpointslice-controller'], 'ports', (f) => [
-      `Tell proxies that look for it that this port speaks ${f.text}.`,
+      `This is a hint for proxies that the port speaks ${f.text}.`,
       `Port ${f.textAt('port')} of ${f.owner} speaks ${f.text}. That’s a hint for proxies and load balancers.`,
     ]),
     row('clusterIP', ['coredns', 'kube-proxy'], 'facts', (f) =>
       isHeadless(f)
         ? [
-            'Make it headless: its name leads straight to the pods’ addresses.',
-            `${f.owner} has no address of its own. DNS answers with the addresses of its pods.`,
+            'Make it headless: its name leads straight to the addresses behind it.',
+            `${f.owner} has no address of its own. DNS answers with the addresses ${hasSelector(f) ? 'of its pods' : 'in its EndpointSlices'}.`,
           ]
         : [
             `Use ${f.text} as its address inside the cluster.`,

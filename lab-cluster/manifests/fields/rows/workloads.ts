@@ -1,7 +1,7 @@
 // The rows of the workloads that keep pods running: Deployment, ReplicaSet, StatefulSet and DaemonSet.
 import { counted } from '../../../base/text/phrases.ts';
 import type { Actor, Row, Sentences } from '../field-types.ts';
-import type { Field } from '../field.ts';
+import { type Field, sizeOf } from '../field.ts';
 import { duration, isZero, podShare } from '../words/amounts.ts';
 import { andTheOthers, label } from '../words/selectors.ts';
 import { below, byValue, type PartialRow, row, rowsOf } from './define.ts';
@@ -18,7 +18,7 @@ function replicas(f: Field): Sentences {
   if (scaler !== undefined)
     return [
       `Start with ${pods}. From then on, the autoscaler sets the number.`,
-      `${f.owner} starts with ${pods}, and then ${scaler} sets the number.`,
+      `${f.owner} starts with ${pods}, and then ${scaler} sets the number. Applying this file again resets it, so most people leave this line out.`,
     ];
   return [
     `Keep ${pods} running. If ${f.number === 1 ? 'it' : 'one'} goes, start another.`,
@@ -39,7 +39,7 @@ function sharedRows(actors: readonly Actor[]): readonly PartialRow[] {
     ...expressionRows('selector', actors, 'pod'),
     row('template', actors, 'pods', (f) => [
       'Each pod is made from what follows.',
-      `This is the pattern from which ${f.owner} makes each of its pods.`,
+      `${f.owner} makes each of its pods from this template.`,
     ]),
     row('minReadySeconds', actors, 'pods', (f) =>
       f.number === 0
@@ -58,7 +58,7 @@ function historyRow(actors: readonly Actor[]): PartialRow {
     return f.number === 0
       ? ['Keep no old versions, so you can’t roll back.', `${f.owner} keeps no old versions to roll back to.`]
       : [
-          `Keep ${counted(f.number, 'old version')} that you can roll back to.`,
+          `Keep up to ${counted(f.number, 'old version')} that you can roll back to.`,
           `${f.owner} keeps up to ${counted(f.number, 'old version')} of its template for kubectl rollout undo.`,
         ];
   });
@@ -169,10 +169,14 @@ const statefulSetRows = [
             `When ${f.owner} updates, it leaves its first ${f.number === 1 ? 'pod' : `${f.number} pods`} on the old version.`,
           ],
     ),
-    row('volumeClaimTemplates', STATEFUL_SET, 'line', (f) => [
-      'Each pod gets its own storage, made from what follows.',
-      `${f.owner} creates PersistentVolumeClaims for each pod. A pod that is replaced gets the same ones back.`,
-    ]),
+    row('volumeClaimTemplates', STATEFUL_SET, 'line', (f) =>
+      sizeOf(f.value) === 0
+        ? undefined
+        : [
+            'Each pod gets its own storage, made from what follows.',
+            `${f.owner} creates PersistentVolumeClaims for each pod. A pod that is replaced gets the same ones back.`,
+          ],
+    ),
     row('persistentVolumeClaimRetentionPolicy.{whenDeleted,whenScaled}', STATEFUL_SET, 'line', (f) => {
       const when = f.key === 'whenDeleted' ? 'the StatefulSet is deleted' : 'scaling down removes their pod';
       const verb = f.text === 'Delete' ? 'Delete' : 'Keep';
