@@ -68,7 +68,7 @@ function withLengthAdvice(link: Omit<MadeLink, 'isTooLong'>): MadeLink {
 export function leftOutWarnings({ leftOut }: MadeLink): readonly string[] {
   if (leftOut.length === 0) return [];
   return [
-    `Left out as not found, passed through the shell, outside the terminal’s folder, hidden, binary, oddly named, too large or too many: ${named(leftOut)}.`,
+    `The link lacks ${named(leftOut)}. A file stays out if it’s missing, hidden, binary, too large, oddly named, outside the terminal’s folder or only read by the shell, or if there are too many.`,
   ];
 }
 
@@ -79,10 +79,15 @@ export const NOTHING_IS_UPLOADED = 'Nothing is uploaded: the link itself holds e
 export function secretsQuestion({ secretsOutsideFiles: names }: MadeLink): Question {
   const isOne = names.length === 1;
   return {
-    message: `Share ${isOne ? 'Secret' : 'the Secrets'} ${named(names)} too?`,
+    message: `Share the ${isOne ? 'Secret' : 'Secrets'} ${named(names)} too?`,
     detail: `${isOne ? 'This Secret has' : 'These Secrets have'} content that isn’t in the files you’re sharing. The link reveals it, along with any values that you’ve since changed or deleted.`,
     action: isOne ? 'Share the Secret' : 'Share the Secrets',
   };
+}
+
+/** For a link that the user takes to their own editor. */
+export function secretsInCopy(names: readonly string[]): string {
+  return `The link and the file contain the ${names.length === 1 ? 'Secret' : 'Secrets'} ${named(names)}, so keep them to yourself.`;
 }
 
 export function contentText(files: readonly string[], commands: readonly string[]): string {
@@ -107,7 +112,10 @@ export function scriptText(commands: readonly string[], output: string): string 
   return printable(`${lines.join('\n').trimEnd()}\n`);
 }
 
-export const ONLY_FILES_OPENED = 'This link opens a new, empty cluster. None of its files have been applied yet.';
+/** For a link without commands. */
+export function emptyClusterText(hasFiles: boolean): string {
+  return `This link opens a new, empty cluster.${hasFiles ? ' None of its files have been applied yet.' : ''}`;
+}
 
 export function openedText(
   outcome: LinkOutcome,

@@ -54,7 +54,7 @@ test('a link takes only the files that its commands name, and opens from a file'
         /Files: base.a.yaml, base.kustomization.yaml, chart.Chart.yaml, chart.templates.a.tpl, more.b.yaml, paint.yaml, prod.kustomization.yaml$/m,
       );
       expect(user.transcript).toMatch(
-        /Found: Secret default\/db.*too many: \.env.*clipboard: https:\/\/example.com\/lab\/#link=\d\./s,
+        /Found: Secret default\/db.*The link lacks \.env.*clipboard: https:\/\/example.com\/lab\/#link=\d\./s,
       );
       await user.writes('a.kubelab-link', /clipboard: (\S+)/.exec(user.transcript)?.[1] ?? '');
       await user.answers('Open Link').runs('openLink', user.uri('a.kubelab-link'));
@@ -93,7 +93,7 @@ test.each(['Copy Link to Cluster', 'Save Link to Cluster'])(
       await user.types('kubectl create secret generic db --from-literal=password=hunter2');
       await user.waits(1);
       await user.answers(button).runs('shareLink');
-      expect(user.transcript).toContain('Share Secret default/db too?');
+      expect(user.transcript).toContain('Share the Secret default/db too?');
       expect(user.transcript).not.toMatch(/clipboard:|Save the link/);
     }),
 );
@@ -123,7 +123,7 @@ test('a link follows the working folder of the shell, and names a file that it c
       for (const line of ['cd ~/*/k8s', 'cd missing', 'kubectl apply -f . -f gone.yaml']) await user.types(line);
       await user.waits(1);
       await user.answers('Copy Link to Cluster').runs('shareLink');
-      expect(user.transcript).toMatch(/too many: k8s.gone.yaml\..*Files: k8s.a.yaml, web.paint.yaml$/ms);
+      expect(user.transcript).toMatch(/The link lacks k8s.gone.yaml\..*Files: k8s.a.yaml, web.paint.yaml$/ms);
     },
   ));
 
@@ -166,7 +166,7 @@ test('a link takes a visible manifest of a large workspace, and names the manife
         }),
       );
       await user.answers('Copy Link to Cluster').runs('shareLink');
-      expect(user.transcript).toMatch(/too many: deep\/applied.yaml, Untitled-1\..*Files: deep\/shown.yaml/s);
+      expect(user.transcript).toMatch(/The link lacks deep\/applied.yaml, Untitled-1\..*Files: deep\/shown.yaml/s);
     },
   );
 });
@@ -184,7 +184,7 @@ test('a link names the folders, charts and bases that lie beyond the first 2,000
     await user.runs('openKubelabTerminal');
     await user.types('kubectl diff -f web/k8s; helm template secrets chart; kubectl kustomize app; ls many');
     await user.answers('Copy Link to Cluster').runs('shareLink');
-    expect(user.transcript).toContain('too many: files in web/k8s/, files in chart/, files in shared/.');
+    expect(user.transcript).toContain('The link lacks files in web/k8s/, files in chart/, files in shared/.');
   });
 });
 

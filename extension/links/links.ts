@@ -15,7 +15,7 @@ import { allowedFiles, checkFileNames, filesToShare } from './link-files.ts';
 import {
   describeFilesLink,
   describeLink,
-  ONLY_FILES_OPENED,
+  emptyClusterText,
   openedText,
   printable,
   scriptText,
@@ -122,9 +122,10 @@ export class Links implements LinkSupport {
     const commands = link.commands.map((line) => ({ line, timeUs: 0 }));
     const paths = Object.keys(link.files).map((path) => ({ path, folders: 'none' as const }));
     app.work.replace({ commands, paths: [{ folder: host.uriOf(files.folder), paths, timeUs: 0 }] });
-    const hasOnlyFiles = outcome.type === 'script' && commands.length === 0 && paths.length > 0;
-    const { text, isWarning } = hasOnlyFiles
-      ? { text: ONLY_FILES_OPENED, isWarning: false }
+    const isEmpty = outcome.type === 'script' && commands.length === 0;
+    const hasOnlyFiles = isEmpty && paths.length > 0;
+    const { text, isWarning } = isEmpty
+      ? { text: emptyClusterText(hasOnlyFiles), isWarning: false }
       : openedText(outcome, app.lab.state);
     const printed = outcome.type === 'script' ? [printable(outcome.output)] : [];
     app.log('', '# A shared link', ...link.commands.map((line) => `$ ${printable(line)}`), ...printed, text);

@@ -23,7 +23,9 @@ export const explainFile = defineCommand({
       .find((each) => vscode.languages.match(yamlDocuments(), each) > 0);
     const reading = document && (await app.manifests.whenRead(document));
     if (document === undefined || reading?.documents.some(({ isTemplate }) => !isTemplate) !== true)
-      return void showInformation('Open a YAML file with a Kubernetes manifest first. A template gets no notes.');
+      return void showInformation(
+        'Open a YAML file with a Kubernetes manifest first. kubelab can’t explain templates.',
+      );
     app.notes.toggle(document);
   },
 });

@@ -1,4 +1,4 @@
-// Makes a link that opens the cluster at this instant, with its files and commands.
+// Makes a link to your files, or to the whole cluster at this instant.
 import { defineCommand } from '../command.ts';
 import { hasCluster } from '../palette/picker-conditions.ts';
 
@@ -6,7 +6,7 @@ export const shareLink = defineCommand({
   id: 'kubelab.shareLink',
   title: 'Share as a Link',
   needsCluster: true,
-  picker: { name: 'share', hint: 'opens this cluster with its files', when: hasCluster },
+  picker: { name: 'share', hint: 'opens your files, or this whole cluster', when: hasCluster },
   async run(app) {
     const link = await app.links().make();
     if (link !== undefined) await app.links().screen.offer(link);

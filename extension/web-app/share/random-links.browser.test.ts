@@ -49,6 +49,9 @@ for (const seed of seeds) {
       stateOf((await lab.call('saveSessionFile', null)).text),
     );
     await shareCluster(tab);
+    // Some sessions create a Secret that is in no file.
+    for (const consent of await tab.page.getByRole('checkbox', { name: /^Share the Secret/ }).all())
+      await consent.check();
     const again = readLink(await tab.page.getByRole('textbox', { name: 'The link' }).inputValue());
     expect([again.files, again.commands, tab.errors]).toEqual([files, work.commands, []]);
   });

@@ -7,6 +7,7 @@ import {
   NOTHING_IS_UPLOADED,
   printable,
   SCOPE_TITLES,
+  secretsInCopy,
   secretsQuestion,
 } from '../../links/link-sentences.ts';
 import type { LinkSupport, MadeLink, MadeLinks } from '../../links/link-support.ts';
@@ -64,7 +65,7 @@ export async function offerLink(offered: MadeLinks, links: LinkSupport): Promise
     const isShown = isAllowed && !link.isTooLong;
     return html`${offered.length > 1 ? html`<div class="share-scopes" role="radiogroup" aria-label="What to share">${offered.map(choice)}</div>` : nothing}
       <p>${link.summary} ${NOTHING_IS_UPLOADED}</p>
-      ${[...link.warnings, ...leftOutWarnings(link)].map((warning) => html`<p class="share-warning" role="alert">${icon('warning', 'warn')}<span>${warning}</span></p>`)}
+      ${[...link.warnings, ...leftOutWarnings(link)].map(warningOf)}
       ${needsConsent ? consent(secretsQuestion(link)) : nothing}
       ${isShown ? row('link', address(), 'primary') : nothing}
       ${configured === undefined ? html`<p class="muted">This page is a file, so the reader pastes the link: <kbd>F1</kbd>, then “Open a Link”.</p>` : nothing}
@@ -80,7 +81,7 @@ export async function offerLink(offered: MadeLinks, links: LinkSupport): Promise
 
 /** The user takes their own work to VS Code, so this uses the link that holds the most. */
 export async function offerForEditor(offered: MadeLinks, links: LinkSupport): Promise<void> {
-  const { scope, fragment, isTooLong } = offered.at(-1) ?? offered[0];
+  const { scope, fragment, isTooLong, secretsOutsideFiles } = offered.at(-1) ?? offered[0];
   const address = `${editorAddress()}#${fragment}`;
   const isPassed = address.length <= MAX_EDITOR_ADDRESS;
   const how = isTooLong
@@ -90,6 +91,7 @@ export async function offerForEditor(offered: MadeLinks, links: LinkSupport): Pr
   const content = (close: (wish?: 'file') => void): TemplateResult => html`
     <p>VS Code opens a copy of ${scope === 'cluster' ? 'this cluster with its files' : 'your files, because this cluster doesn’t fit in a link'}. It needs the extension Learning Lab for Kubernetes.</p>
     <p class="muted">${how}</p>
+    ${secretsOutsideFiles.length === 0 ? nothing : warningOf(secretsInCopy(secretsOutsideFiles))}
     <div class="buttons">
       <button class="button" @click=${() => close()}>Close</button>
       <button class="button" @click=${() => close('file')}>Save as file</button>
@@ -108,6 +110,10 @@ export async function offerRoute(route: string): Promise<void> {
       <a class="button primary" autofocus href=${editorAddress() + route}>Open VS Code</a>
     </div>`;
   await showDialog('Open in VS Code', content, { kind: 'share' });
+}
+
+function warningOf(text: string): TemplateResult {
+  return html`<p class="share-warning" role="alert">${icon('warning', 'warn')}<span>${text}</span></p>`;
 }
 
 function list(title: string, lines: readonly string[]): TemplateResult | typeof nothing {

@@ -80,6 +80,7 @@ test('Share offers the files first, asks before it shares a Secret, and its file
   expect(await tab.page.getByRole('link', { name: 'Open VS Code' }).getAttribute('href')).toMatch(
     /^vscode:\/\/kubelab\.kubelab\/open/,
   );
+  await tab.page.getByText('contain the Secret default/db, so keep them to yourself').waitFor();
   expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
   await tab.page.keyboard.press('Escape');
 

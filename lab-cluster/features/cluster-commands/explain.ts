@@ -11,7 +11,7 @@ export const EXPLAIN_USAGE = `kubelab explain FILE
 
 Prints a manifest with a comment on each line that matters, which says in plain words what that line does.
 The output has the same objects and the same line numbers. Nothing is started, and the file stays as it is.
-No comment repeats the value of a Secret or of a variable, but the output still has all that the file has.
+No comment repeats the value of a Secret or of a variable, but the output still contains the whole file.
 
   FILE  a YAML file, or - for standard input. For a chart: helm template CHART | kubelab explain -
 

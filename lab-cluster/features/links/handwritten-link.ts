@@ -26,7 +26,7 @@ function unknownPart(name: string, query: string): string {
   if (query === '') return `it needs a command after the "?", such as ${EXAMPLE}`;
   const advice = 'Write an & inside a command as %26';
   return name === ''
-    ? `it has an & that no parameter follows. ${advice}`
+    ? `it has an & with no parameter after it. ${advice}`
     : `it has the unknown parameter "${name.slice(0, 40)}". A link can have run, workers, preset and kubernetes. ${advice}`;
 }
 
@@ -34,6 +34,6 @@ function decoded(value: string): string {
   try {
     return decodeURIComponent(value.replaceAll('+', ' '));
   } catch {
-    throw new Error('it has a % that begins no valid escape. Write a percent sign as %25');
+    throw new Error('it has a % that isn’t part of a valid escape. Write a percent sign as %25');
   }
 }

@@ -15,7 +15,7 @@ export type CommentedFile = { readonly text: string } | { readonly errors: reado
 
 const TEMPLATE = 'This is a template. Render it first, for example: helm template CHART | kubelab explain -';
 const JSON_FILE = 'JSON can’t have comments. Convert it first: kubectl create -f FILE --dry-run=client -o yaml';
-const CONTROL = 'This control character can’t be printed as it is. It must be an escape in double quotes.';
+const CONTROL = 'This control character can’t be printed as it is. Write it as an escape inside double quotes.';
 
 export function commentedFile(name: string, text: string): CommentedFile {
   const at = (offset: number, message: string): string =>
