@@ -89,6 +89,26 @@ test('the path of a request and the film of the traffic can be asked for again a
   expect(await second.call('trafficFilm', { toUs })).toEqual(film);
 });
 
+test('a What if gives the same result after a reload, although the cluster has moved on', async () => {
+  const { reload } = savedWindow();
+  const first = await reload();
+  first.type(WEB);
+  const text = first.type('kubectl create deployment web --image=nginx:1.28 --dry-run=client -o yaml');
+  const question = { files: [{ name: 'web.yaml', text }], namespace: 'default' };
+  const resultIn = async (lab: TypedLab) => {
+    let state = await lab.call('continueWhatIf', null);
+    while (state.stage === 'running') state = await lab.call('continueWhatIf', null);
+    return 'comparison' in state ? state.comparison : undefined;
+  };
+  const { start } = await first.call('beginWhatIfEdit', { question });
+  const before = await resultIn(first);
+  first.type('sleep 47');
+  const second = await reload();
+  expect(await second.call('beginWhatIfEdit', { question, ...(start && { start }) })).toMatchObject({ start });
+  expect(before).toBeDefined();
+  expect(await resultIn(second)).toEqual(before);
+});
+
 test('a container keeps its own files across a reload', async () => {
   const { reload } = savedWindow();
   (await reload()).type(`${WEB}; kubectl exec deploy/web -- sh -c 'echo kept > /note'`);

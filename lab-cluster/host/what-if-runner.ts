@@ -1,11 +1,14 @@
 // Holds the running What ifs: that of the view, and those of commands. Each works only while its caller asks, so a
 // closed view costs no time.
+import { replaySteps } from '../cluster/time/replay.ts';
 import type { Experiment } from '../features/what-if/experiment.ts';
 import { loadWhatIfs } from '../features/what-if/load-what-if.ts';
 import type { Steps } from '../features/what-if/run/copy-run.ts';
+import { type Cluster, createCluster } from '../index.ts';
 import type { BoxAddress } from '../pictures/inside/box-types.ts';
 import type { WhatIfOffer, WhatIfQuestion } from '../pictures/inside/what-if/change-types.ts';
-import type { WhatIfState } from '../pictures/inside/what-if/what-if-types.ts';
+import type { WhatIfStart, WhatIfState } from '../pictures/inside/what-if/what-if-types.ts';
+import { MAX_EVENTS } from './kept-history.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 
@@ -24,6 +27,8 @@ const STOPPED: WhatIfState = {
 export class WhatIfRunner implements LabFeature {
   readonly #lab: Lab;
   readonly #running = new Map<string, { readonly experiment: Experiment; cancelExpiry?: () => void }>();
+  /** A run that is still rebuilding its cluster notices by this count that the view no longer wants it. */
+  #viewCancellations = 0;
 
   constructor(lab: Lab) {
     this.#lab = lab;
@@ -34,6 +39,7 @@ export class WhatIfRunner implements LabFeature {
   }
 
   cancel(caller = VIEW): void {
+    if (caller === VIEW) this.#viewCancellations++;
     this.#running.get(caller)?.cancelExpiry?.();
     this.#running.delete(caller);
   }
@@ -47,9 +53,20 @@ export class WhatIfRunner implements LabFeature {
     }
   }
 
-  begin(question: WhatIfQuestion, caller = VIEW): WhatIfState {
+  /** With `earlier`, it repeats the run that began there, so that a reloaded view shows the same result. */
+  async beginForView(question: WhatIfQuestion, earlier?: WhatIfStart): Promise<WhatIfState & { start?: WhatIfStart }> {
+    this.cancel();
+    const cancellations = this.#viewCancellations;
+    const present = this.#lab.cluster;
+    const cluster = earlier !== undefined && this.#canRebuild(earlier) ? await this.#rebuild(earlier) : present;
+    if (this.#viewCancellations !== cancellations || this.#lab.cluster !== present) return STOPPED;
+    const start = { eventCount: cluster.eventCount, atUs: cluster.nowUs, inputs: cluster.inputs.length };
+    return { ...this.begin(question, VIEW, cluster), start };
+  }
+
+  begin(question: WhatIfQuestion, caller: string, cluster = this.#lab.cluster): WhatIfState {
     this.cancel(caller);
-    const experiment = loadWhatIfs().begin(this.#lab.cluster, this.#lab.options, question);
+    const experiment = loadWhatIfs().begin(cluster, this.#lab.options, question);
     if ('reason' in experiment) return experiment;
     this.#running.set(caller, { experiment });
     this.#keep(caller);
@@ -73,7 +90,26 @@ export class WhatIfRunner implements LabFeature {
     return STOPPED;
   }
 
-  async #slice<Result>(steps: Steps<Result>, goesOn: () => boolean): Promise<IteratorResult<unknown, Result>> {
+  #canRebuild({ eventCount, atUs, inputs }: WhatIfStart): boolean {
+    const { cluster, options } = this.#lab;
+    const isInHistory = eventCount <= cluster.eventCount && atUs <= cluster.nowUs && inputs <= cluster.inputs.length;
+    const events = eventCount - (options.eventsBefore ?? 0);
+    return isInHistory && cluster.inputsEndUs === undefined && events > 0 && events <= MAX_EVENTS;
+  }
+
+  async #rebuild({ inputs, ...place }: WhatIfStart): Promise<Cluster> {
+    const { cluster: present, options } = this.#lab;
+    const cluster = createCluster(options);
+    cluster.diagrams.looks.keep(present.diagrams.looks.all);
+    const steps = replaySteps(cluster, present.inputs.slice(0, inputs), place);
+    while ((await this.#slice(steps, () => true)).done !== true) await this.#lab.letOthersRun();
+    return cluster;
+  }
+
+  async #slice<Result>(
+    steps: Steps<Result> | Generator<void, Result>,
+    goesOn: () => boolean,
+  ): Promise<IteratorResult<unknown, Result>> {
     const { platform } = this.#lab;
     const endMs = platform.nowMs() + SLICE_MS;
     for (;;) {

@@ -5,7 +5,7 @@ import type { BoxAddress, BoxLink } from '../../lab-cluster/pictures/inside/box-
 import type { Box } from '../../lab-cluster/pictures/inside/box.ts';
 import { placeOf } from './places.ts';
 import type { WhatIfOffer } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
-import type { WhatIfState } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
+import type { WhatIfStart, WhatIfState } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
 import type { TrialQuestion } from '../protocol.ts';
 import type { Basis } from './basis.ts';
 
@@ -46,6 +46,8 @@ export interface Trial extends WhatIfRun {
 
 export interface WhatIfRun {
   readonly basis: Basis;
+  /** Where its last run began. */
+  readonly start?: WhatIfStart | undefined;
   /** Undefined until the user runs it. */
   readonly state?: WhatIfState | undefined;
   /** The name of the file that can take the change, or empty. Undefined until that is known. */

@@ -10,6 +10,7 @@ import { scaling, smallScene, WEB, walkOf } from '../testing/pictures.ts';
 
 type Act = (view: View) => unknown;
 
+const START = { eventCount: 900, atUs: origin, inputs: 4 };
 const address = { kind: 'workload', name: WEB } as const;
 const walk = walkOf(['client'], { flow: packetFlow, verdict: 'It has answered with hunter2.' });
 const answers: Answers = {
@@ -17,7 +18,7 @@ const answers: Answers = {
   trafficFilm: ({ toUs = origin }) => ({ acts: [{ toUs }], pages: ['hunter2'] }),
   box: () => ({ kind: 'workload', title: 'web', address }),
   whatIfFields: () => ({ trouble: '', fields: [] }),
-  beginWhatIf: ({ value }) => ({ stage: 'done', comparison: { changes: [], value } }),
+  beginWhatIf: ({ value }) => ({ stage: 'done', comparison: { changes: [], value }, start: START }),
 };
 const onTimeline = (timeline: number, more: Partial<NonNullable<LabState['past']>> = {}) =>
   labState({ ...smallScene.lab, past: { timeline, bookmarks: [], ...more } });
@@ -145,6 +146,13 @@ describe('if the cluster has restarted without its past', () => {
     ]);
     await view.lab({ newest: 1 });
     expect(view.state.notice).toBe('');
+  });
+
+  test('a What if runs again from its earlier start, but not after a newer action', async () => {
+    const { saved } = await savedAfter(askInBox);
+    expect((await reloaded(saved, onTimeline(3))).asked('beginWhatIf')).toEqual([expect.stringContaining('900')]);
+    const later = { ...onTimeline(3), newest: onTimeline(3).newest + 1 };
+    expect((await reloaded(saved, later)).asked('beginWhatIf').join()).not.toContain('900');
   });
 
   test('it says nothing after Stop Cluster if the present was on screen, or about another cluster', async () => {

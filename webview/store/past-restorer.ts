@@ -97,10 +97,10 @@ export class PastRestorer {
   /** A What if that had already run is marked as interrupted, so it runs again. */
   async #whatIf({ whatIf }: SavedPast, basis: Basis): Promise<Level | undefined> {
     if (whatIf === undefined) return undefined;
-    const { about, field, typed, hasRun } = whatIf;
+    const { about, field, typed, start, hasRun } = whatIf;
     const offer = await this.#host.call('whatIfFields', about);
     const state = hasRun ? ({ stage: 'running', share: 0 } as const) : undefined;
-    return { kind: 'whatIf', about, offer, field, typed, basis, state };
+    return { kind: 'whatIf', about, offer, field, typed, basis, start, state };
   }
 }
 

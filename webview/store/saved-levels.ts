@@ -3,11 +3,12 @@ import { isBoxAddress } from '../../lab-cluster/pictures/inside/box-address.ts';
 import type { BoxAddress, BoxLink } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { TrialQuestion, TriedFile } from '../protocol.ts';
 import { type Level, type LevelOf, open } from './levels.ts';
+import { loadStart } from './saved-past.ts';
 
 export type SavedLevel =
   | { readonly kind: 'result' | 'known' | 'requests' | 'legend' }
   | { readonly kind: 'box'; readonly address: BoxAddress; readonly via?: BoxLink | undefined }
-  | Pick<LevelOf<'trial'>, 'kind' | 'question' | 'basis' | 'task'>;
+  | Pick<LevelOf<'trial'>, 'kind' | 'question' | 'basis' | 'task' | 'start'>;
 
 export function savedLevels(levels: readonly Level[]): readonly SavedLevel[] {
   return levels.flatMap((level) => savedLevel(level) ?? []);
@@ -25,7 +26,7 @@ function savedLevel(level: Level): SavedLevel | undefined {
       return level.isOfLesson === true ? undefined : { kind: 'box', address: level.address, via: level.via };
     case 'trial': {
       const question = withoutTexts(level.question);
-      return question && { kind: 'trial', question, basis: level.basis, task: level.task };
+      return question && { kind: 'trial', question, basis: level.basis, task: level.task, start: level.start };
     }
     default:
       return undefined;
@@ -59,7 +60,7 @@ function loadLevel(saved: SavedLevel): Level | undefined {
     case 'trial': {
       const { question, basis, task } = saved;
       const isWhole = isQuestion(question) && typeof basis?.newest === 'number';
-      return isWhole ? { kind: 'trial', question, basis, task } : undefined;
+      return isWhole ? { kind: 'trial', question, basis, task, start: loadStart(saved.start) } : undefined;
     }
     default:
       return undefined;

@@ -27,7 +27,9 @@ export interface SavedPast {
   readonly place?: PathPlace | undefined;
   readonly request?: { readonly span: SpanId; readonly startUs: Micros } | undefined;
   readonly film?: SavedFilm | undefined;
-  readonly whatIf?: (Pick<OpenWhatIf, 'about' | 'field' | 'typed'> & { readonly hasRun: boolean }) | undefined;
+  readonly whatIf?:
+    | (Pick<OpenWhatIf, 'about' | 'field' | 'typed' | 'start'> & { readonly hasRun: boolean })
+    | undefined;
   readonly unfolded?: SpanId | undefined;
   readonly showsEveryMessage?: boolean | undefined;
   readonly isExplained?: boolean | undefined;
@@ -71,7 +73,9 @@ function savedFilm(state: ViewState): SavedFilm | undefined {
 
 function savedWhatIf(state: ViewState): SavedPast['whatIf'] {
   const level = levelOf(state, 'whatIf');
-  return level && { about: level.about, field: level.field, typed: level.typed, hasRun: level.state !== undefined };
+  if (level === undefined) return undefined;
+  const { about, field, typed, start } = level;
+  return { about, field, typed, start, hasRun: level.state !== undefined };
 }
 
 /** Leaves out every value of a wrong type. */
@@ -92,11 +96,15 @@ export function loadPast(saved: SavedPast): SavedPast {
     film: isFilm
       ? { ...film, place: areNumbers(film.place?.index, film.place?.second) ? film.place : undefined }
       : undefined,
-    whatIf: isWhatIf ? whatIf : undefined,
+    whatIf: isWhatIf ? { ...whatIf, start: loadStart(whatIf.start) } : undefined,
     unfolded: areNumbers(unfolded) ? unfolded : undefined,
     showsEveryMessage: saved.showsEveryMessage === true,
     isExplained: saved.isExplained === true,
   };
+}
+
+export function loadStart(start: OpenWhatIf['start']): OpenWhatIf['start'] {
+  return areNumbers(start?.eventCount, start?.atUs, start?.inputs) ? start : undefined;
 }
 
 function areNumbers(...values: readonly unknown[]): boolean {

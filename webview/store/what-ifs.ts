@@ -2,7 +2,7 @@
 // and the edit of the file.
 import type { ManifestPlace } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { EditQuestion } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
-import type { WhatIfState } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
+import type { WhatIfStart, WhatIfState } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
 import type { TrialQuestion } from '../protocol.ts';
 import { basisOf, isOutdated } from './basis.ts';
 import type { HostLink } from './host-link.ts';
@@ -14,6 +14,8 @@ interface Effects {
   readonly fail: (error: unknown) => void;
   readonly stopReplay: () => void;
 }
+
+type Begun = WhatIfState & { readonly start?: WhatIfStart };
 
 /** A run in the worker, with the level that shows it. */
 interface Run {
@@ -62,13 +64,16 @@ export class WhatIfs {
     if (kind !== undefined) this.#store.dispatch({ do: 'changeLevel', kind, part });
   }
 
-  readonly run = (): void => {
+  readonly run = (): void => this.#runForm(undefined);
+
+  #runForm(start: WhatIfStart | undefined): void {
     const form = levelOf(this.#store.state, 'whatIf');
     if (form === undefined) return;
     const { about, offer, field, typed } = form;
     const value = typed[field] ?? offer.fields.find(({ name }) => name === field)?.suggested ?? '';
-    this.#start({ kind: 'whatIf' }, () => this.#host.call('beginWhatIf', { ...about, field, value }), this.back);
-  };
+    const question = { ...about, field, value, ...(start && { start }) };
+    this.#start({ kind: 'whatIf' }, () => this.#host.call('beginWhatIf', question), this.back);
+  }
 
   /** Opens a trial. It runs as soon as there is a cluster. */
   tryEdit(question: TrialQuestion): void {
@@ -110,25 +115,26 @@ export class WhatIfs {
     this.#store.dispatch({ do: 'open', level: { kind: 'whatIf', about, offer, field, typed, basis: basisOf(lab) } });
   }
 
-  /** A trial runs without a further click. So does a run that a reload of the page has interrupted. */
+  /** A trial runs without a further click. So does a run that a reload has interrupted, from the same start. */
   #startIfDue(shown: LevelOf<'trial' | 'whatIf'>): void {
     const wasInterrupted = shown.state?.stage === 'running' && this.#running === undefined;
-    if (shown.kind === 'whatIf' && wasInterrupted) this.run();
-    if (shown.kind === 'trial' && (wasInterrupted || shown.state === undefined)) this.#runTrial(shown);
+    const start = isOutdated(shown.basis, this.#store.state.lab) ? undefined : shown.start;
+    if (shown.kind === 'whatIf' && wasInterrupted) this.#runForm(start);
+    if (shown.kind === 'trial' && (wasInterrupted || shown.state === undefined)) this.#runTrial(shown, start);
   }
 
-  #runTrial({ question, basis, task }: Trial): void {
+  #runTrial({ question, basis, task }: Trial, start: WhatIfStart | undefined): void {
     const { lab, lesson } = this.#store.state;
     // The user has done something else while the page was hidden. A restarted cluster has no actions yet.
     const hasMovedOn = lab?.newest !== 0 && isOutdated(basis, lab);
     if (hasMovedOn || task !== lesson?.title) return this.closeEdit();
     const run: Run = { kind: 'trial' };
-    const begin = async (): Promise<WhatIfState> => {
+    const begin = async (): Promise<Begun> => {
       const whole = await this.#withTexts(question);
       // The worker has room for one run, and that may be a newer one by now.
       if (this.#running !== run) throw new Error('This What if was closed.');
       this.#store.dispatch({ do: 'changeLevel', kind: 'trial', part: { question: whole } });
-      return this.#host.call('beginWhatIfEdit', { question: withoutUris(whole) });
+      return this.#host.call('beginWhatIfEdit', { question: withoutUris(whole), ...(start && { start }) });
     };
     this.#start(run, begin, this.closeEdit);
   }
@@ -143,7 +149,7 @@ export class WhatIfs {
   }
 
   /** `leave` is called after an error. */
-  #start(run: Run, begin: () => Promise<WhatIfState>, leave: () => void): void {
+  #start(run: Run, begin: () => Promise<Begun>, leave: () => void): void {
     this.#running = run;
     this.#follow(run, begin).catch((error: unknown) => {
       if (this.#running !== run) return;
@@ -152,9 +158,11 @@ export class WhatIfs {
     });
   }
 
-  async #follow(run: Run, begin: () => Promise<WhatIfState>): Promise<void> {
+  async #follow(run: Run, begin: () => Promise<Begun>): Promise<void> {
     this.setRun({ state: { stage: 'running', share: 0 }, basis: basisOf(this.#store.state.lab) });
-    let state = await begin();
+    const { start, ...first } = await begin();
+    if (this.#running === run) this.setRun({ start });
+    let state: WhatIfState = first;
     while (this.#running === run) {
       this.setRun({ state });
       if (state.stage === 'refused' || state.stage === 'done') break;

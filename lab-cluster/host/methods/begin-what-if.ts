@@ -1,10 +1,10 @@
 // Checks a value, and prepares its runs on copies of the cluster. `continueWhatIf` then does the work.
 import { WhatIfRunner } from '../what-if-runner.ts';
-import { amount, boxAddress, optional, text } from './checks.ts';
+import { amount, boxAddress, optional, text, whatIfStart } from './checks.ts';
 import { defineMethod } from './method.ts';
 
 export const beginWhatIf = defineMethod({
   name: 'beginWhatIf',
-  params: { address: boxAddress, timeUs: optional(amount), field: text, value: text },
-  run: (lab, question) => lab.feature(WhatIfRunner).begin(question),
+  params: { address: boxAddress, timeUs: optional(amount), field: text, value: text, start: optional(whatIfStart) },
+  run: (lab, { start, ...question }) => lab.feature(WhatIfRunner).beginForView(question, start),
 });

@@ -45,7 +45,7 @@ test('a What if works only while it is asked, ends when it is cancelled, and lea
     field: 'replicas',
     value: '3',
   } as const;
-  expect(await lab.call('beginWhatIf', question)).toEqual({ stage: 'running', share: 0 });
+  expect(await lab.call('beginWhatIf', question)).toMatchObject({ stage: 'running', share: 0 });
   expect(await lab.ask('continueWhatIf', null)).toMatchObject({
     stage: 'checking',
     comparison: { outcome: 'unchecked' },

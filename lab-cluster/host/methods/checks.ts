@@ -1,5 +1,6 @@
 // Checks for the parameters of lab methods. The types of the parameters come from the checks, so that the two always
 // agree.
+import type { WhatIfStart } from '../../pictures/inside/what-if/what-if-types.ts';
 import type { Look } from '../../pictures/diagram-types.ts';
 import type { ApiRequest } from '../../index.ts';
 import type { Cursor, Speed } from '../lab-messages.ts';
@@ -79,6 +80,10 @@ export const cursor = check<Cursor>(
   (value) => isMap(value) && (value['at'] === 'live' || (value['at'] === 'past' && number.holds(value['timeUs']))),
 );
 
+export const whatIfStart = check<WhatIfStart>(
+  'a point in the history',
+  (value) => isMap(value) && ['eventCount', 'atUs', 'inputs'].every((name) => Number.isFinite(value[name])),
+);
 export const boxAddress = check<BoxAddress>('the kind and the name of a box', isBoxAddress);
 
 export const lookList = check<readonly (readonly [string, Look])[]>(

@@ -1,7 +1,7 @@
 // The methods that try an edit on a copy of the cluster: the user's files, or the repair of a problem.
 import type { EditQuestion } from '../../pictures/inside/what-if/change-types.ts';
 import { WhatIfRunner } from '../what-if-runner.ts';
-import { check, isMap, isText, optional, text } from './checks.ts';
+import { check, isMap, isText, optional, text, whatIfStart } from './checks.ts';
 import { defineMethod } from './method.ts';
 
 const editQuestion = check<EditQuestion>('files with a namespace, or the object to repair', (value) => {
@@ -15,8 +15,8 @@ const editQuestion = check<EditQuestion>('files with a namespace, or the object 
 /** For the view. `continueWhatIf` then does the work. */
 export const beginWhatIfEdit = defineMethod({
   name: 'beginWhatIfEdit',
-  params: { question: editQuestion },
-  run: (lab, { question }) => lab.feature(WhatIfRunner).begin(question),
+  params: { question: editQuestion, start: optional(whatIfStart) },
+  run: (lab, { question, start }) => lab.feature(WhatIfRunner).beginForView(question, start),
 });
 
 /**

@@ -93,9 +93,7 @@ function screenOf({ tab }: Walk): Promise<Screen> {
     const crumbs = panel.querySelectorAll('.trail :is(.crumb, .crumb-here b), [role=tab][aria-selected=true]');
     const clock = panel.querySelector('.clock-chip');
     const isPast = has('.time-bar.replay');
-    const text = panel.querySelector('.card')?.textContent ?? '';
-    // After a reload of the window, a What if runs on a new copy, whose new pods get other names.
-    const card = has('.clock-chip.copy') ? text.replace(/(?<=web-\w+-)\w{5}\b/g, '…') : text;
+    const card = panel.querySelector('.card')?.textContent ?? '';
     return {
       place: {
         trail: [...crumbs].map(({ textContent }) => textContent.trim()),

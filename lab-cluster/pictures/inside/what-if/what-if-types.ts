@@ -10,6 +10,14 @@ export type WhatIfState =
   /** `checking`: both runs are there, and further seeds still run. */
   | { readonly stage: 'checking' | 'done'; readonly share: number; readonly comparison: RunComparison };
 
+/** The point in the cluster's history at which a What if began. From the same point, it gives the same result. */
+export interface WhatIfStart {
+  readonly eventCount: number;
+  readonly atUs: number;
+  /** How many inputs the cluster had taken. */
+  readonly inputs: number;
+}
+
 export interface WhatIfRefusal {
   readonly stage: 'refused';
   readonly reason: string;
