@@ -13,8 +13,8 @@ import { sampleSeeds } from '../slice.ts';
 import { type MiswiredApplication, miswiredApplication } from './miswired-applications.ts';
 
 const seeds = sampleSeeds('gate', Number(process.env['KUBELAB_APPLICATIONS'] ?? 6));
-/** `test` or `what-if` once failed these for a port of a placeholder, where the other commands asked a question. */
-const WRITTEN_SEEDS = [44_621, 44_486, 44_492, 74_732, 74_756];
+/** One command once failed each of these where the others asked about a placeholder's port or a missing Service. */
+const WRITTEN_SEEDS = [44_621, 44_486, 44_492, 74_732, 74_756, 18_955];
 const drawn = [...new Set([...seeds, ...WRITTEN_SEEDS])].map((seed) => ({
   seed,
   ...miswiredApplication(createRng(0, createRng(seed, 'gate').uuid())),

@@ -7,6 +7,7 @@ import {
   clusterView,
   pauseAtStep,
   readyPods,
+  pastBar,
   returnToLive,
   untilAnswer,
 } from '../../drive/cluster-page.ts';
@@ -136,6 +137,7 @@ test.describe('beside a running Deployment', () => {
       await runCommand(page, 'Search Past Requests');
       await frame.getByRole('textbox').fill('delete crash');
       await frame.getByRole('button', { name: /^ReplicaSet controller ?: delete Pod crash/ }).click();
+      await pastBar(frame).waitFor();
       await frame.locator('.card-sentence', { hasText: /ReplicaSet controller.* delet/ }).waitFor();
       await returnToLive(frame);
     });

@@ -2,6 +2,7 @@
 // with 200 OK. The text is compared only if the files contain it, because any other page may show the time, a pod's name
 // or the server's version. The page of a known image is lost if another application answers in its place.
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { standInTexts } from '../../../../api/shared/object/stand-in.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { utf8Text } from '../../../../base/text/utf8.ts';
 import type { Application } from '../../../../manifests/application/application.ts';
@@ -50,8 +51,11 @@ export function changedPages(observed: Observed, { before, after, restarted }: R
     const page = lostPageOfFiles(old, observed) ?? lostPageOfImage(old, now, observed);
     if (page === undefined || findings.has(page.source) || isStillServed(page, now, observed)) continue;
     const { source, possibleProxy } = page;
-    if (possibleProxy !== undefined) {
-      findings.set(source, proxyQuestion(now, source, possibleProxy, observed));
+    const question = possibleProxy
+      ? proxyQuestion(now, source, possibleProxy, observed)
+      : standInQuestion(now, source, observed);
+    if (question !== undefined) {
+      findings.set(source, question);
       continue;
     }
     const isLater = page.isIn(after.get(probe) ?? now);
@@ -80,6 +84,23 @@ function proxyQuestion(now: Asked, source: KubeObject, proxy: KubeObject, observ
     object,
     text: `${titleOf(object)} now leads to ${titleOf(proxy)}. kubelab can't run its image, so it can't tell whether visitors still get the page from ${titleOf(source)}.`,
     advice: safe(`Check that ${titleOf(proxy)} passes the requests on`),
+    at: editOnItsWay(object, observed),
+    fails: false,
+    timeUs: requestOf(now).startUs,
+  };
+}
+
+/** Undefined unless a stand-in has answered. The user's own Service may well lead to the same page. */
+function standInQuestion(now: Asked, source: KubeObject, observed: Observed): Finding | undefined {
+  const { object } = now.probe;
+  const server = pageServerOf(now, observed.cluster, observed.after.model);
+  if (server === undefined || standInTexts(server.object).length === 0) return undefined;
+  return {
+    kind: 'may-fail',
+    reason: 'page-changed',
+    object,
+    text: `${titleOf(object)} now leads to a Service that the files don't create, so kubelab can't tell whether visitors still get the page from ${titleOf(source)}.`,
+    advice: safe('Check that your cluster shows the right page there'),
     at: editOnItsWay(object, observed),
     fails: false,
     timeUs: requestOf(now).startUs,
