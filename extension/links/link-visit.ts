@@ -88,7 +88,7 @@ export class LinkVisit implements vscode.Disposable {
     const loss =
       activities.linkFolder === undefined
         ? switchText(activities.current, keeper, 'the link’s cluster')
-        : 'It replaces the cluster of the link that is open now, with your changes to that cluster.';
+        : 'It replaces the cluster of the link that is open now. Your changes to that cluster will be lost.';
     const about = `It has ${contentText(Object.keys(link.files), link.commands)}. They stay in a simulation and a folder of their own.`;
     const replaced = this.#waitingFolder === undefined ? '' : ' This link replaces the cluster of your last link.';
     const detail =

@@ -161,6 +161,25 @@ test('a link written by hand runs in a cluster of its own, and a mistake in one 
   expect([await fileNames(tab), tab.errors]).toEqual([['first-app.yaml'], []]);
 });
 
+test('the cluster of each link keeps its past across a reload', async ({ openPage }) => {
+  const tab = await openPage('#/playground?run=kubectl+create+configmap+first');
+  for (const name of ['first', 'second']) {
+    if (name === 'second') {
+      await follow(tab, '/playground?run=kubectl+create+configmap+second');
+      await button(tab, 'Open Link').click();
+    }
+    await tab.untilTerminalShows(`configmap/${name} created`);
+    await expectObject(tab, `configmap/${name}`);
+    await tab.page.reload();
+    await tab.untilTerminalShows('$');
+    await expectObject(tab, `configmap/${name}`);
+    await expect(tab.cluster.locator('.reload-notice')).toBeHidden();
+    await runCommand(tab, 'Undo the Last Change to the Cluster');
+    await message(tab, `Undone: create ConfigMap ${name}`).waitFor();
+  }
+  expect(tab.errors).toEqual([]);
+});
+
 test('an embedded link loads nothing before the click, and stores nothing', async ({ openPage, site }) => {
   const { url, sent } = site;
   const article = await serveSite(() => `<body style="width: 800px">${embedSnippet(url, small)}`);

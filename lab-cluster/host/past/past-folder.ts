@@ -38,6 +38,8 @@ export class PastFolder implements SavedPast {
   readonly #repetitions = new WeakMap<ClusterOptions, string>();
   /** What is not on disk yet, by the name of its file. */
   readonly #unwritten = new Map<string, SavedState | string[]>();
+  /** The timelines that have no line on disk yet. An earlier cluster may have left a file with the same name. */
+  readonly #newLogs = new Set<string>();
   /** The sizes of the files. Undefined before the first save. */
   #bytes: Map<string, number> | undefined;
   #files: number;
@@ -209,6 +211,7 @@ export class PastFolder implements SavedPast {
     if (resume !== undefined && !this.#startFiles.has(resume)) this.#startFiles.set(resume, this.#addState(resume));
     const log = new TimelineLog(this.#newName('timeline'), resume && this.#startFiles.get(resume), cluster, options);
     this.#timelines.set(log.name, log.entry);
+    this.#newLogs.add(log.name);
     return log;
   }
 
@@ -288,6 +291,7 @@ export class PastFolder implements SavedPast {
   async #writeFile(name: string, content: SavedState | string[], bytes: Map<string, number>): Promise<void> {
     if (Array.isArray(content)) {
       const timeline = this.#timelines.get(name);
+      if (this.#newLogs.delete(name)) bytes.delete(name);
       const added = await this.#store
         .writeLines(name, content, bytes.has(name) ? 'append' : 'replace')
         .catch((error: unknown) => {

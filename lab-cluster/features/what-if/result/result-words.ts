@@ -87,7 +87,10 @@ function said(facts: ResultFacts): Said {
 function unchecked({ check }: ResultFacts): Said {
   const [text, sentence] =
     check === 'running'
-      ? ['Checking…', 'The copy keeps running to see whether this lasts. Other seeds then show whether it is chance.']
+      ? [
+          'Checking…',
+          'The copy keeps running to see whether this lasts. More runs then show whether it was just chance.',
+        ]
       : ['Not checked for chance', 'Other seeds gave no result, so a difference may be chance.'];
   return { outcome: 'unchecked', tone: 'plain', headline: [{ text }], sentence: [sentence], price: '' };
 }
