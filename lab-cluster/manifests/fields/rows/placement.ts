@@ -27,11 +27,9 @@ function podTermRows(prefix: string): readonly PartialRow[] {
     row('topologyKey', SCHEDULER, 'pods', (f) => {
       const isApart = f.isIn('podAntiAffinity');
       const verbs = f.isIn(REQUIRED) ? ['Run', 'must run'] : ['Prefer to run', 'prefers to run'];
-      const where =
-        `${isApart ? 'in a different' : 'in the same'} ${domain(f.text)} ${isApart ? 'from' : 'as'}`.replace(
-          /^in(?=.* node \w+$)/,
-          'on',
-        );
+      const place = domain(f.text);
+      const preposition = place === 'node' ? 'on' : 'in';
+      const where = isApart ? `${preposition} a different ${place} from` : `${preposition} the same ${place} as`;
       return [
         `${verbs[0]} ${where} the selected pods.`,
         `${upperFirst(f.pod)} ${verbs[1]} ${where} the pods that this rule selects.`,
@@ -73,7 +71,8 @@ const affinityRows = [
 function toleration(f: Field, note: string): Sentences {
   const [key, value, effect] = [f.textAt('key'), f.textAt('value'), f.textAt('effect')];
   const isExact = value !== '' && (f.at('operator') ?? 'Equal') === 'Equal';
-  const taint = key === '' ? 'every taint' : `the taint ${key}${isExact ? `=${value}` : ''}`;
+  const name = isExact ? `${key}=${value}` : key;
+  const taint = key === '' ? 'every taint' : `the taint ${name}`;
   return [
     note,
     `${upperFirst(f.pod)} tolerates ${taint}${effect && ` with the effect ${effect}`}. That lets it onto such a node, but doesn’t send it there.`,
