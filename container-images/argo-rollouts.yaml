@@ -2,6 +2,9 @@
 image: quay.io/argoproj/argo-rollouts
 sizeMB: 45
 healthPorts: [8080, 8090]
+healthPaths:
+  - { port: 8080, paths: [/healthz] }
+  - { port: 8090, paths: [/metrics] }
 startTime: 400ms
 memory: 25Mi
 contents: none

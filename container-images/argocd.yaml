@@ -4,6 +4,8 @@ aliases: [argoproj/argocd]
 sizeMB: 190
 # Each program uses different ports. The manifests declare all of them except the notifications controller's.
 healthPorts: [9001]
+healthPaths:
+  - { port: 9001, paths: [/metrics] }
 startTime: 500ms
 memory: 30Mi
 user: "999:999"

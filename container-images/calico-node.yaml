@@ -5,6 +5,8 @@ sizeMB: 150
 component: calico-node
 ports: [9099]
 healthPorts: []
+healthPaths:
+  - { port: 9099, paths: [/liveness, /readiness] }
 startTime: 500ms
 memory: 120Mi
 executables: [/usr/sbin/start_runit]

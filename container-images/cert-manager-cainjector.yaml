@@ -2,6 +2,8 @@
 image: quay.io/jetstack/cert-manager-cainjector
 sizeMB: 17
 healthPorts: [9402]
+healthPaths:
+  - { port: 9402, paths: [/metrics] }
 startTime: 300ms
 memory: 25Mi
 contents: none

@@ -2,6 +2,9 @@
 image: quay.io/jetstack/cert-manager-controller
 sizeMB: 24
 healthPorts: [9402, 9403]
+healthPaths:
+  - { port: 9402, paths: [/metrics] }
+  - { port: 9403, paths: [/livez] }
 startTime: 300ms
 memory: 25Mi
 contents: none

@@ -2,6 +2,9 @@
 image: quay.io/jetstack/cert-manager-webhook
 sizeMB: 20
 healthPorts: [6080, 9402]
+healthPaths:
+  - { port: 6080, paths: [/healthz, /livez] }
+  - { port: 9402, paths: [/metrics] }
 startTime: 300ms
 memory: 15Mi
 contents: none

@@ -2,6 +2,9 @@
 image: ghcr.io/cloudnative-pg/cloudnative-pg
 sizeMB: 35
 healthPorts: [8080, 9443]
+healthPaths:
+  - { port: 8080, paths: [/metrics] }
+  - { port: 9443, paths: [/readyz] }
 startTime: 400ms
 memory: 30Mi
 contents: none

@@ -8,6 +8,10 @@ component: coredns
 ports: [53, 8080, 8181, 9153]
 configuredBy: [/etc/coredns]
 healthPorts: []
+healthPaths:
+  - { port: 8080, paths: [/health] }
+  - { port: 8181, paths: [/ready] }
+  - { port: 9153, paths: [/metrics] }
 startTime: 10ms
 memory: 12Mi
 stop: { after: 5s }

@@ -5,6 +5,9 @@ sizeMB: 70
 component: gateway-controller
 ports: [8081]
 healthPorts: [19001, 19002]
+healthPaths:
+  - { port: 8081, paths: [/healthz, /readyz] }
+  - { port: 19001, paths: [/metrics] }
 startTime: 300ms
 memory: 40Mi
 stop: { after: 50ms }

@@ -3,6 +3,10 @@ image: ghcr.io/external-secrets/external-secrets
 aliases: [oci.external-secrets.io/external-secrets/external-secrets]
 sizeMB: 60
 healthPorts: [8080, 8081, 8082]
+healthPaths:
+  - { port: 8080, paths: [/metrics] }
+  - { port: 8081, paths: [/readyz, /healthz] }
+  - { port: 8082, paths: [/healthz, /readyz] }
 startTime: 400ms
 memory: 30Mi
 contents: none

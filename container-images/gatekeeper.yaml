@@ -2,6 +2,9 @@
 image: openpolicyagent/gatekeeper
 sizeMB: 35
 healthPorts: [8888, 9090]
+healthPaths:
+  - { port: 8888, paths: [/metrics] }
+  - { port: 9090, paths: [/healthz, /readyz] }
 startTime: 400ms
 memory: 30Mi
 contents: none

@@ -6,6 +6,8 @@ sizeMB: 12
 component: gateway-controller
 ports: [8081]
 healthPorts: []
+healthPaths:
+  - { port: 8081, paths: [/healthz, /readyz] }
 startTime: 300ms
 memory: 40Mi
 stop: { after: 50ms }

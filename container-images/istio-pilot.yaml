@@ -5,6 +5,9 @@ sizeMB: 80
 component: gateway-controller
 ports: [8080]
 healthPorts: [15014]
+healthPaths:
+  - { port: 8080, paths: [/ready] }
+  - { port: 15014, paths: [/metrics, /version] }
 startTime: 300ms
 memory: 40Mi
 stop: { after: 50ms }

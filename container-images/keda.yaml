@@ -2,6 +2,9 @@
 image: ghcr.io/kedacore/keda
 sizeMB: 50
 healthPorts: [8080, 8081]
+healthPaths:
+  - { port: 8080, paths: [/metrics] }
+  - { port: 8081, paths: [/healthz, /readyz] }
 startTime: 400ms
 memory: 30Mi
 contents: none

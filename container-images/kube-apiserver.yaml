@@ -9,6 +9,8 @@ component: kube-apiserver
 ports: [6443]
 tlsPorts: [6443]
 healthPorts: []
+healthPaths:
+  - { port: 6443, paths: [/healthz, /livez, /readyz] }
 startTime: 1400ms
 memory: 200Mi
 stop: { after: 100ms }

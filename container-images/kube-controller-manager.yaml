@@ -9,6 +9,8 @@ component: kube-controller-manager
 ports: [10257]
 tlsPorts: [10257]
 healthPorts: []
+healthPaths:
+  - { port: 10257, paths: [/healthz] }
 startTime: 600ms
 memory: 50Mi
 stop: { after: 100ms }

@@ -7,6 +7,9 @@ sizeMB: 26
 component: kube-proxy
 ports: [10249, 10256]
 healthPorts: []
+healthPaths:
+  - { port: 10249, paths: [/healthz, /metrics, /proxyMode] }
+  - { port: 10256, paths: [/healthz, /livez] }
 startTime: 300ms
 memory: 14Mi
 contents: debian

@@ -9,6 +9,8 @@ component: kube-scheduler
 ports: [10259]
 tlsPorts: [10259]
 healthPorts: []
+healthPaths:
+  - { port: 10259, paths: [/healthz, /livez, /readyz] }
 startTime: 500ms
 memory: 20Mi
 stop: { after: 100ms }

@@ -8,6 +8,9 @@ sizeMB: 26
 component: metallb-speaker
 ports: [7472]
 healthPorts: [17472]
+healthPaths:
+  - { port: 7472, paths: [/metrics] }
+  - { port: 17472, paths: [/healthz, /readyz] }
 startTime: 100ms
 memory: 20Mi
 stop: { after: 50ms }

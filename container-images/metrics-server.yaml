@@ -8,6 +8,8 @@ component: metrics-server
 ports: [10250]
 tlsPorts: [10250]
 healthPorts: [443]
+healthPaths:
+  - { port: 10250, paths: [/healthz, /livez, /readyz] }
 startTime: 400ms
 memory: 18Mi
 contents: none

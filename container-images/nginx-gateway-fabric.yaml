@@ -4,6 +4,9 @@ sizeMB: 30
 component: gateway-controller
 ports: [8081]
 healthPorts: [9113]
+healthPaths:
+  - { port: 8081, paths: [/readyz] }
+  - { port: 9113, paths: [/metrics] }
 startTime: 300ms
 memory: 40Mi
 stop: { after: 50ms }

@@ -3,6 +3,8 @@ image: quay.io/prometheus-operator/prometheus-operator
 aliases: [quay.io/coreos/prometheus-operator, ghcr.io/prometheus-operator/prometheus-operator]
 sizeMB: 20
 healthPorts: [8080]
+healthPaths:
+  - { port: 8080, paths: [/healthz, /metrics] }
 startTime: 300ms
 memory: 20Mi
 contents: busybox

@@ -62,6 +62,8 @@ export interface ImageDefinition {
    * that the pod's probes are right.
    */
   readonly healthPorts?: readonly number[];
+  /** The pages that the real controller serves without a login. A probe of any other page is only assumed to pass. */
+  readonly healthPaths?: readonly { readonly port: number; readonly paths: readonly string[] }[];
   /** The `ports` that expect TLS. */
   readonly tlsPorts: readonly number[];
   /** `tcp`: the program does not speak HTTP. */

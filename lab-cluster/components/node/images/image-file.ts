@@ -98,6 +98,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
     ...(sizeMB === undefined ? {} : { sizeBytes: sizeMB * MB }),
     ...(ports === undefined ? {} : { ports }),
     ...(file.has('healthPorts') && { healthPorts: file.ports('healthPorts') }),
+    ...(file.has('healthPaths') && { healthPaths: file.items('healthPaths', healthPathsOf) }),
     ...(page === undefined ? {} : { page }),
     ...(requestLog === undefined ? {} : { requestLog }),
     ...(server === undefined ? {} : { server }),
@@ -112,6 +113,11 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
   } as const;
   file.rejectUnknownFields();
   return repository === undefined ? undefined : { repository, ...definition };
+}
+
+function healthPathsOf(item: FieldReader): NonNullable<ImageDefinition['healthPaths']>[number] {
+  if (!item.has('port')) item.addProblem('port', 'is required');
+  return { port: item.number('port', 1, 65_535) ?? 0, paths: item.requiredTexts('paths') };
 }
 
 function requiredEnvOf(group: FieldReader): NonNullable<ImageDefinition['requiredEnv']> {

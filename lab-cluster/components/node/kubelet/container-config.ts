@@ -7,7 +7,7 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { ContainerConfig, ContainerResources, CriImage, CriMount, CriUser } from '../runtime/cri.ts';
 import { containerSecurity } from './container-security.ts';
-import { probedPorts } from './container-probes.ts';
+import { probedPages, probedPorts } from './container-probes.ts';
 import { MADE_UP_VALUE } from './env-files.ts';
 import { referenceExpander } from '../../../api/core/pod/variables/expansion.ts';
 import type { StartFailure } from './pass-facts.ts';
@@ -51,8 +51,8 @@ export function containerConfig(
     ...containerResources(container),
   };
   if (probed.length > 0) config.probedPorts = probed;
-  const paths = probedPaths(container);
-  if (paths.length > 0) config.probedPaths = paths;
+  const pages = probedPages(container);
+  if (pages.length > 0) config.probedPages = pages;
   if (init) config.isInit = true;
   if (hasOwnNetwork(pod)) config.hasOwnNetwork = true;
   if (user !== undefined) config.user = user;
@@ -78,11 +78,6 @@ export function variableOrigins(
   const ownVariables = [...env.keys()].filter((name) => env.get(name) !== services.get(name));
   const madeUp = written.filter(({ name, valueFrom }) => valueFrom?.fileKeyRef && env.get(name) === MADE_UP_VALUE);
   return { ownVariables, ...(madeUp.length > 0 && { madeUpVariables: madeUp.map(({ name }) => name) }) };
-}
-
-function probedPaths({ startupProbe, readinessProbe, livenessProbe }: Container): readonly string[] {
-  const requests = [startupProbe, readinessProbe, livenessProbe].flatMap((probe) => probe?.httpGet ?? []);
-  return [...new Set(requests.map(({ path = '/' }) => path))];
 }
 
 /** Containers without variables of their own have the same map, and so share a list. */

@@ -6,6 +6,7 @@ import type { Container, Probe } from '../../../api/core/pod/spec/container.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Context, Sim, SpanId, Task, Timer } from '../../../base/sim/sim.ts';
 import { noteForgotten, findInPod, type ProbeKind, type ProbeRecord, recordInPod } from '../pod-records.ts';
+import type { ProbedPage } from '../images/health-paths.ts';
 import type { CriContainer, ProbeAction, ProbeResult } from '../runtime/cri.ts';
 import type { ProbePlan } from '../runtime/run-types.ts';
 import type { ProbeVerdict } from './pass-facts.ts';
@@ -387,4 +388,10 @@ export function probedPorts(container: Container): readonly number[] {
       handler.httpGet?.port ?? handler.tcpSocket?.port ?? ('grpc' in handler ? handler.grpc?.port : undefined);
     return port === undefined ? [] : [portNumber(port, container)];
   });
+}
+
+export function probedPages(container: Container): readonly ProbedPage[] {
+  const { startupProbe, readinessProbe, livenessProbe } = container;
+  const requests = [startupProbe, readinessProbe, livenessProbe].flatMap((probe) => probe?.httpGet ?? []);
+  return requests.map(({ port, path = '/' }) => ({ port: portNumber(port, container), path }));
 }

@@ -4,6 +4,7 @@ import type { HostPort } from '../../../api/core/pod/host-ports.ts';
 import type { QosClass } from '../../../api/core/pod/types.ts';
 import type { StandardStreams } from '../../../api/core/pod/kubelet-session.ts';
 import type { RegistryLogin } from '../images/built/image-registry.ts';
+import type { ProbedPage } from '../images/health-paths.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 
 export interface SandboxConfig {
@@ -82,8 +83,8 @@ export interface ContainerConfig extends ContainerResources {
   readonly ports: readonly number[];
   /** The ports that its probes and hooks call. That alone opens none of them. */
   readonly probedPorts?: readonly number[];
-  /** The paths that its HTTP probes ask for. */
-  readonly probedPaths?: readonly string[];
+  /** What its HTTP probes ask for. */
+  readonly probedPages?: readonly ProbedPage[];
   /** The TCP ports of EXPOSE, if the container runs the usual program of a Dockerfile. */
   readonly exposedPorts?: readonly number[];
   /** No other container uses the same network. */

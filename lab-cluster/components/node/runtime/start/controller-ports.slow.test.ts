@@ -1,4 +1,4 @@
-// Tries controllers with probes on right and wrong ports.
+// Tries controllers with probes on right and wrong ports and paths.
 import { expect, test } from 'vitest';
 import { triedFiles } from '../../../../features/try/testing.ts';
 import type { TryReport } from '../../../../features/try/try-types.ts';
@@ -8,7 +8,7 @@ const SEALED_SECRETS = 'bitnami/sealed-secrets-controller:0.27.1';
 const TWO_PORTS = { ports: [{ containerPort: 7000 }, { containerPort: 7001 }] };
 
 function triedProbe(image: string, port: number, more: object = {}): Promise<TryReport> {
-  const container = { name: 'main', image, ports: [{ containerPort: 7000 }], readinessProbe: { httpGet: { port } } };
+  const container = { name: 'main', image, ports: [{ containerPort: 7000 }], readinessProbe: { tcpSocket: { port } } };
   const spec = { containers: [{ ...container, ...more }] };
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'controller' }, spec };
   return triedFiles({ 'pod.yaml': [JSON.stringify(pod)] });
@@ -71,4 +71,36 @@ test.each([
     { text: expect.stringContaining(`port ${port}, but nothing in the files says that ${image} listens there`) },
   ]);
   expect(report.assumptions.map(({ text }) => text).join()).toContain(`assumes that it listens on port ${port}`);
+});
+
+const CERT_MANAGER = 'quay.io/jetstack/cert-manager-controller:v1.18.0';
+const METRICS_SERVER = 'registry.k8s.io/metrics-server/metrics-server:v0.8.0';
+
+function triedPage(image: string, port: number, path: string, more: object = {}): Promise<TryReport> {
+  return triedProbe(image, port, { readinessProbe: { httpGet: { port, path } }, ...more });
+}
+
+test.each(['/livez', 'livez', '/livez?verbose'])('a controller gets a tick for its health page %s', async (path) => {
+  expect(await triedPage(CERT_MANAGER, 9403, path)).toMatchObject({ outcome: 'passed', title: 'It runs' });
+});
+
+test.each([
+  ['that it does not have', '/nope'],
+  ['of another port', '/metrics'],
+])("a probe of a controller's page %s is an open question", async (_, path) => {
+  const report = await triedPage(CERT_MANAGER, 9403, path);
+  expect(report.outcome).toBe('not-judged');
+  expect(report.questions[0]?.text).toContain(
+    `asks for ${path}, but on port 9403 the image ${CERT_MANAGER} serves /livez`,
+  );
+});
+
+test.each([
+  ['below a known one', CERT_MANAGER, 9403, '/livez/clock', {}],
+  ['on a port that an option names', SEALED_SECRETS, 9999, '/healthz', { args: ['--listen-metrics-addr=:9999'] }],
+  ['on the moved port of its only server', METRICS_SERVER, 4443, '/nope', { args: ['--secure-port=4443'] }],
+])('a page %s is only assumed to exist', async (_, image, port, path, more) => {
+  const report = await triedPage(image, port, path, more);
+  expect(report.title).not.toBe('It runs');
+  expect(report.assumptions.map(({ text }) => text).join()).toContain(`passes its probes at ${path}`);
 });

@@ -15,7 +15,7 @@ import { placeholderFact } from '../program.ts';
 import { declaredProbePorts, guessedProbePorts } from './placeholder-ports.ts';
 import { isOwnProgram } from './start-entry.ts';
 import { unreadSettings } from './unread-settings.ts';
-import { runtimeNeeds, untestedNeeds } from './untested-needs.ts';
+import { runtimeNeeds, untestedNeeds, untestedPages } from './untested-needs.ts';
 
 interface ContainerStart {
   readonly image: ImageDefinition;
@@ -63,6 +63,7 @@ function* ofProgram(image: ImageDefinition, config: ContainerConfig, entry: Entr
     yield* undescribedTag(image, config);
   }
   yield* guessedPorts(image, config, entry);
+  yield* untestedPages(image, config);
   if (!hasBuiltInProgram(image) || !leadsToOwnProgram(image, entry)) return yield* runtimeNeeds(config);
   yield* unreadSettings(image, config);
   yield* untestedNeeds(image, config);

@@ -1,6 +1,7 @@
 // A simulated program needs less than the real one. This file lists what a container demands that no start condition
 // tests.
 import { usesEntrypoint } from '../../images/conditions/start-paths.ts';
+import { hasAssumedPages, isKnownPage, type ProbedPage } from '../../images/health-paths.ts';
 import type { ImageDefinition } from '../../images/image-definition.ts';
 import type { ContainerConfig } from '../cri.ts';
 import type { StartGap, UntestedDemand } from '../gap-types.ts';
@@ -50,13 +51,23 @@ export function* untestedNeeds(image: ImageDefinition, config: ContainerConfig):
   for (const demand of demandsOn(product, image, config)) yield { type: 'untested', demand };
 }
 
+/** Simplified: a controller answers a probe on any path. */
+export function* untestedPages(image: ImageDefinition, { probedPages = [] }: ContainerConfig): Iterable<StartGap> {
+  if (!hasAssumedPages(image)) return;
+  const unknown = probedPages.filter((page) => !isKnownPage(image, page));
+  for (const demand of passesProbes(unknown)) yield { type: 'untested', demand };
+}
+
+function* passesProbes(pages: readonly ProbedPage[]): Iterable<UntestedDemand> {
+  if (pages.length > 0) yield { type: 'passes-probes', paths: [...new Set(pages.map(({ path }) => path))] };
+}
+
 function* demandsOn(
   product: Product,
   { data, server = [] }: ImageDefinition,
-  { command, probedPaths = [], isRootReadOnly, user }: ContainerConfig,
+  { command, probedPages = [], isRootReadOnly, user }: ContainerConfig,
 ): Iterable<UntestedDemand> {
-  const paths = probedPaths.filter((path) => product.paths?.test(path) === false);
-  if (paths.length > 0) yield { type: 'passes-probes', paths };
+  yield* passesProbes(probedPages.filter(({ path }) => product.paths?.test(path) === false));
   if (isRootReadOnly === true) yield { type: 'writes-to-volumes' };
   if (user?.uid !== undefined && data === undefined) yield { type: 'runs-as', user: user.uid };
   const setsUp = (data?.setOnce.length ?? 0) > 0 && server[0] !== 'mongod';

@@ -4,6 +4,7 @@ import { nearestName } from '../../../../api/shared/names/nearest-name.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { healthPathsAt, isNearKnownPage, type ProbedPage } from '../../../../components/node/images/health-paths.ts';
 import { settingsOf } from '../../container-settings.ts';
 import { defineWording } from '../../finding.ts';
 import { portsOf } from '../../links/service-port-fault.ts';
@@ -77,6 +78,13 @@ const causes = defineWording({
     because: `the probe checks port ${port}, but nothing in the files says that ${container.image} listens there`,
     repair: safe(`Correct the port. If the program does listen on ${port}, declare that port in the container`),
   }),
+  unknownPath: (evidence: { port: number; asked: string; known: readonly string[]; container: Container }) => {
+    const { port, asked, known, container } = evidence;
+    return {
+      because: `the probe asks for ${asked}, but on port ${port} the image ${container.image} serves ${listed(known)}`,
+      repair: safe('Correct the path or the port of the probe'),
+    };
+  },
   notHttp: ({ name, port, path }: { name: string; port: number; path: Path }) => {
     const edits = [
       { op: 'remove', path } as const,
@@ -164,6 +172,9 @@ export const probeTarget = defineRule<Finding>(
       } else if (field === 'httpGet') {
         const wrong = wrongProtocol(port, action, container, path, around);
         if (wrong !== undefined) yield { name: 'probe-wrong-protocol', ...effect, path, ...wrong };
+        const page = unknownPath({ port, path: action.path ?? '/' }, container, around);
+        if (page !== undefined && !isMentioned())
+          yield { name: 'probe-misses-container', outcome: 'may-fail', ...effect, path: [...path, 'path'], ...page };
       }
     }
   }),
@@ -172,6 +183,7 @@ export const probeTarget = defineRule<Finding>(
 interface Action {
   readonly port: number | string;
   readonly host?: string;
+  readonly path?: string;
   readonly scheme?: string;
 }
 
@@ -222,6 +234,18 @@ function movedPort(
   const value = Number(number);
   if (option === undefined || !declared.includes(value)) return undefined;
   return { outcome: 'may-fail', ...causes.movedPort({ port, option, value }), value };
+}
+
+/** The simulated controller answers on every path, so only its image file can show that a page is missing. */
+function unknownPath(
+  { port, path: asked }: ProbedPage,
+  container: Container,
+  around: Surroundings,
+): ReturnType<typeof causes.unknownPath> | undefined {
+  const { definition } = imageOf(container, around);
+  const known = definition && healthPathsAt(definition, port);
+  if (known === undefined || isNearKnownPage(known, asked)) return undefined;
+  return causes.unknownPath({ port, asked, known, container });
 }
 
 function isController(container: Container, around: Surroundings): boolean {
