@@ -15,6 +15,7 @@ import { writeDataFile } from '../data-file.ts';
 import { isLimitError, limitError } from '../../unsimulated.ts';
 
 export const MONGO_PORT = 27_017;
+const INITIAL_SCRIPTS = '/docker-entrypoint-initdb.d';
 const VERSION = '8.0.13';
 /** mongosh shows only so many documents of a result. */
 const SHOWN_DOCUMENTS = 20;
@@ -28,12 +29,28 @@ export const mongod = defineServer({
       return 0;
     }
     const store = new DocumentStore(process, optionValue(process.argv, 'dbpath') ?? '/data/db');
+    if (store.isNew) yield* runInitialScripts(process, store);
     return yield* serveConnections(process, {
       ports: [portNumber(optionValue(process.argv, 'port'), MONGO_PORT)],
       serve: (worker, connection) => serve(worker, connection, store),
     });
   },
 });
+
+/** Simplified: only `.js` files run, and the server also starts after one that fails. */
+function* runInitialScripts(worker: Process, store: DocumentStore): Task<void> {
+  const database = worker.environment.get('MONGO_INITDB_DATABASE') || 'test';
+  const names = worker.files.list(INITIAL_SCRIPTS);
+  for (const name of names.ok ? [...names.value].sort() : []) {
+    const script = name.endsWith('.js') ? worker.files.readFile(`${INITIAL_SCRIPTS}/${name}`) : undefined;
+    if (script?.ok !== true) continue;
+    yield* worker.print(`docker-entrypoint.sh: running ${INITIAL_SCRIPTS}/${name}\n`);
+    const reply = run({ worker, store, database, isKnown: true, onRefused: () => {} }, script.value, 'file');
+    if (typeof reply !== 'object' || reply === null) continue;
+    if ('error' in reply) yield* worker.complain(`${reply.error}\n`);
+    if ('status' in reply) yield* worker.complain(`${reply.status}\n`);
+  }
+}
 
 function versionOf({ environment }: Process): Bytes {
   return environment.get('MONGO_VERSION') ?? VERSION;
@@ -134,6 +151,8 @@ function runSteps(request: Request, [first, ...steps]: readonly Step[]): Bytes {
       : notSimulated(first.name);
   const [next, ...rest] = steps;
   if (next === undefined) return request.database;
+  if (next.name === 'getSiblingDB')
+    return runSteps({ ...request, database: plainText(next.args?.[0]) }, [first, ...rest]);
   const ofDatabase = next.args === undefined ? undefined : runOnDatabase(request, next);
   if (ofDatabase !== undefined) return shown(ofDatabase, rest);
   const target = next.name === 'getCollection' ? plainText(next.args?.[0]) : next.name;
@@ -317,6 +336,8 @@ class Collection {
 }
 
 class DocumentStore {
+  /** Its folder had no data at the start. */
+  readonly isNew: boolean;
   readonly #process: Process;
   readonly #path: Bytes;
   #databases: Map<Bytes, Map<Bytes, readonly Document[]>>;
@@ -327,6 +348,7 @@ class DocumentStore {
     this.#process = process;
     this.#path = `${folder}/kubelab-documents.json`;
     const saved = process.files.readFile(this.#path);
+    this.isNew = !saved.ok;
     this.#committed = saved.ok ? saved.value : '[]';
     this.#databases = databasesIn(this.#committed);
   }
