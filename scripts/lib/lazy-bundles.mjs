@@ -43,6 +43,18 @@ export const lazyBundles = [
     ),
   }),
   lazyBundle({
+    what: 'The image files of courses',
+    entry: 'lab-cluster/components/node/generated/course-images.ts',
+    file: 'node/course-images.cjs',
+    loaders: [
+      {
+        source: 'lab-cluster/components/node/images/load-course-images.ts',
+        load: 'loadCourseImages',
+        exported: 'courseImageFiles',
+      },
+    ],
+  }),
+  lazyBundle({
     what: 'helm',
     entry: 'lab-cluster/clients/helm/helm.ts',
     file: 'helm/helm.cjs',

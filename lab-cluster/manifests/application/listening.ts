@@ -3,6 +3,7 @@ import type { Container } from '../../api/core/pod/spec/container.ts';
 import { agreesWithPorts } from '../../components/node/images/built/project-ports.ts';
 import { isConfigured, isWithin } from '../../components/node/images/configured-by.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
+import { movedPorts } from '../../components/node/images/moved-ports.ts';
 import { type ContainerSettings, type Setting, settingsOf } from './container-settings.ts';
 import { settingsWithDockerfile } from './dockerfile-settings.ts';
 import { imageOf } from './hazards/reading/image-facts.ts';
@@ -170,6 +171,8 @@ function readListening(container: Container, settings: ContainerSettings, around
   const program = { name: image.repository.slice(image.repository.lastIndexOf('/') + 1) };
   const nginx = nginxOf(container, settings, around);
   if (nginx !== undefined) return nginxListening(nginx, image.ports, declared);
+  const chosen = movedPorts(image, (name) => settings.variables.get(name)?.text);
+  if (chosen !== undefined) return { program, ports: chosen, isSure: options.length === 0, loopbacks };
   const moved = movedPort(image, settings, options);
   if (moved !== undefined) return { program, ports: [moved], isSure: true, loopbacks };
   if (hasOwnPorts(image, container, settings, options)) return { program, ports: image.ports, isSure: true, loopbacks };

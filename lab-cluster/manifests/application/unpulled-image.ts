@@ -42,6 +42,10 @@ const causes = defineWording({
     because: 'exists only on your computer, where it was built, and nodes pull their images from a registry',
     repair: safe(`Push it with docker push ${found.full}, or with podman push`),
   }),
+  withdrawn: ({ advice }: { advice: string }) => ({
+    because: 'has been removed from its registry',
+    repair: safe(advice),
+  }),
   pushedElsewhere: ({ image, pushed }: { image: string; pushed: string }) => ({
     because: hasRegistry(image)
       ? 'does not exist under that name'
@@ -76,6 +80,7 @@ export function pullCause(
     return causes.privateImage({ names, user, metadata });
   }
   if (images.registry.findLoaded(found) !== undefined) return causes.onlyLoaded({ spec });
+  if (found.advice !== undefined) return causes.withdrawn({ advice: found.advice });
   const isLocal = images.registry.isLocalName(found.full);
   if (isLocal && isOnRegistry(found)) return causes.notPushed({ found });
   const [namesake] = images.registry.namesakesOf(found);

@@ -1,14 +1,14 @@
-// The server of an image that is only described: one page for all paths, or no protocol at all.
+// The server of an image that is only described: its routes and one page for all other paths, or no protocol at all.
 import type { Task } from '../../base/sim/sim.ts';
 import { toBytes } from '../bytes.ts';
 import { headerOf } from '../http/message.ts';
-import { formValues } from '../http/paths.ts';
+import { matchesRoute } from '../http/paths.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../http/server.ts';
 import type { Bytes, Process, Program } from '../program.ts';
 import { serveConnections } from '../sockets/serve-connections.ts';
 import { type CalledService, callServices } from './called-services.ts';
-import { outputOf } from './command-output.ts';
 import { runHttpServer } from './http-program.ts';
+import { clientOf, type Route, RouteScripts } from './route-scripts.ts';
 
 export interface DescribedServer {
   readonly ports: readonly number[];
@@ -24,19 +24,14 @@ export interface DescribedServer {
   ) => Task<{ readonly status: number; readonly text: string; readonly delayMs: number } | undefined>;
   /** With `{pod}`, `{path}`, `{ip}`, `{client}`, `{iso}` and `{services}`. Absent: the program does not speak HTTP. */
   readonly page?: Bytes;
-  readonly routes?: readonly ScriptRoute[];
+  readonly routes?: readonly Route[];
+  /** A folder with further commands for the scripts of routes. */
+  readonly toolFolder?: Bytes;
   readonly exitCode: number;
   /** The CPU time for each request. */
   readonly requestMs?: number;
-  /** What it prints for a request, with `{path}` and `{count}`. */
+  /** What it prints for a request, with `{method}`, `{path}`, `{client}` and `{count}`. */
   readonly logLine?: () => Bytes;
-}
-
-/** A path whose answer a shell script prints. Its variables `query_name` are the values of the query. */
-export interface ScriptRoute {
-  readonly path: Bytes;
-  readonly type: Bytes;
-  readonly script: Bytes;
 }
 
 export function describedServer({
@@ -48,6 +43,7 @@ export function describedServer({
   review,
   page,
   routes = [],
+  toolFolder,
   exitCode,
   requestMs = 0,
   logLine,
@@ -55,14 +51,15 @@ export function describedServer({
   if (page === undefined)
     return (process) => serveConnections(process, { ports, loopbackPorts, serve: listenOnly, exitCode });
   let count = 0;
-  const handle = function* handle(request: HttpRequest, worker: Process): Task<HttpResponse> {
-    const route = routes.find(
-      ({ path }) => path === request.path || (path.endsWith('/*') && request.path.startsWith(path.slice(0, -1))),
-    );
+  const handle = function* handle(request: HttpRequest, worker: Process, scripts: RouteScripts): Task<HttpResponse> {
+    const { method, path } = request;
+    const route = routes.find((each) => matchesRoute(each, method, path));
     yield* worker.compute(requestMs);
-    const line = logLine?.().replaceAll('{count}', String(++count));
-    if (line !== undefined) yield* worker.print(`${line.replaceAll('{path}', () => request.path)}\n`);
-    if (route !== undefined) return yield* runScript(request, worker, route);
+    if (logLine !== undefined)
+      yield* worker.print(`${fill(logLine(), { method, path, client: clientOf(request), count: String(++count) })}\n`);
+    if (route?.text !== undefined)
+      return textResponse(fill(route.text, valuesOf(request, worker)), route.status, route.type);
+    if (route !== undefined) return yield* scripts.answer(route, request, worker);
     const reviewed =
       request.method === 'POST' && review !== undefined ? yield* review(request.path, request.body) : undefined;
     if (reviewed === undefined) return yield* answer(request, worker, page);
@@ -73,8 +70,11 @@ export function describedServer({
       reviewed.status === 200 ? 'application/json' : 'text/plain; charset=utf-8',
     );
   };
-  return (process) =>
-    runHttpServer(process, { ports, loopbackPorts, tlsPorts, acceptsTls, plainPorts, handle, exitCode });
+  return (process) => {
+    const scripts = new RouteScripts(process, toolFolder);
+    const server = { ports, loopbackPorts, tlsPorts, acceptsTls, plainPorts, exitCode };
+    return runHttpServer(process, { ...server, handle: (request, worker) => handle(request, worker, scripts) });
+  };
 }
 
 /** The protocol is unknown, so the server reads what a client sends and says nothing. */
@@ -82,28 +82,29 @@ function* listenOnly(_: Process, connection: { read(): Task<Bytes> }): Task<void
   while ((yield* connection.read()) !== '');
 }
 
-function* runScript({ query, path }: HttpRequest, worker: Process, { type, script }: ScriptRoute): Task<HttpResponse> {
-  const environment = new Map([...worker.environment, ['REQUEST_PATH', path]]);
-  for (const [name, value] of formValues(query)) if (/^\w+$/.test(name)) environment.set(`query_${name}`, value);
-  const { code, output } = yield* outputOf(worker, ['sh', '-c', script], environment);
-  return textResponse(output, code === 0 ? 200 : 500, type);
+function fill(text: Bytes, values: Readonly<Record<string, Bytes>>): Bytes {
+  return text.replace(/\{(\w+)\}/g, (all, name: string) => (Object.hasOwn(values, name) ? (values[name] ?? '') : all));
 }
 
-function* answer({ path, client, headers }: HttpRequest, worker: Process, page: Bytes): Task<HttpResponse> {
+function valuesOf(request: HttpRequest, { system }: Process): Readonly<Record<string, Bytes>> {
+  return {
+    pod: system.hostname,
+    path: request.path,
+    ip: system.network.addresses[0] ?? '',
+    client: clientOf(request),
+    iso: new Date(system.clock.calendar.dateUs(system.clock.nowUs) / 1000).toISOString(),
+  };
+}
+
+function* answer(request: HttpRequest, worker: Process, page: Bytes): Task<HttpResponse> {
+  const { path, headers } = request;
   const { system } = worker;
   const isForPeople = path === '/' && page.includes('{services}');
   const services = isForPeople ? yield* callServices(worker) : [];
-  const values: Readonly<Record<string, Bytes>> = {
-    pod: system.hostname,
-    path,
-    ip: system.network.addresses[0] ?? '',
-    client: client.replace(/:\d+$/, ''),
-    iso: new Date(system.clock.calendar.dateUs(system.clock.nowUs) / 1000).toISOString(),
+  const text = fill(page, {
+    ...valuesOf(request, worker),
     services: services.map(({ host, port, result }) => `${host}:${port} ${result}\n`).join(''),
-  };
-  const text = page.replace(/\{(\w+)\}/g, (all, name: string) =>
-    Object.hasOwn(values, name) ? (values[name] ?? '') : all,
-  );
+  });
   if (isForPeople && headerOf(headers, 'accept')?.includes('text/html') === true) {
     return textResponse(
       htmlPage(system.hostname, text.split('\n')[0] ?? '', services),

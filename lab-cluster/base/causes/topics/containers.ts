@@ -100,9 +100,9 @@ export const containerCauses = {
     observedAs: 'start-condition',
   },
   'image-tag-withdrawn': {
-    meaning: 'Bitnami has moved this tag to docker.io/bitnamilegacy, or the repository has no latest tag.',
+    meaning: 'The image or its tag has left the registry, or the repository has no latest tag.',
     in: { check: true },
-    title: 'The image lacks this tag.',
+    title: 'The registry lacks this image or tag.',
     observedAs: 'image-not-pulled',
   },
   'init-container-waits': { meaning: 'An init container has not ended.', in: { why: true }, origin: 'program' },

@@ -1,5 +1,6 @@
 // Tests which image names can be pulled, and which error containerd reports for the others.
 import { describe, expect, test } from 'vitest';
+import { courseImageFiles } from '../generated/course-images.ts';
 import { imageFiles } from '../generated/images.ts';
 import { containerd } from '../runtime/products/containerd.ts';
 import { ImageCatalogue } from './image-catalogue.ts';
@@ -110,7 +111,7 @@ test('computes the size of an image without an image file from its name', () => 
 });
 
 describe('readImage', () => {
-  test.each(Object.entries(imageFiles))('accepts images/%s', (_, content) => {
+  test.each(Object.entries({ ...imageFiles, ...courseImageFiles }))('accepts images/%s', (_, content) => {
     const read = readImage(JSON.parse(content.json));
     expect(read.ok ? [] : read.problems).toEqual([]);
   });
@@ -133,6 +134,17 @@ describe('readImage', () => {
     ['image: a\nlogs: [{after: 1s}]', 'logs[0].line: is required'],
     ['image: a\nexit: {code: 300}', 'exit.code: must be a number from 0 to 255, not 300'],
     ['image: a\nmemory: much', 'memory: must be an amount of memory such as 64Mi, not "much"'],
+    ['image: a\nroutes: [{path: /}]', 'routes[0].script: a route must have either script or text'],
+    ['image: a\nroutes: [{path: /, text: a, status: 99}]', 'routes[0].status: must be a number from 200 to 599'],
+    ['image: a\nportFrom: [PORT]', 'portFrom: needs a default port in ports'],
+    ['image: a\nvariants: {v1: {}}', 'variants: must be a list of maps'],
+    [
+      'image: a\nvariants: [{tags: [1.0]}]',
+      'variants[0].tags: must be a list of at least one tag; put numbers in quotes',
+    ],
+    ['image: a\nvariants: [{tags: [v1]}, {tags: [v1]}]', 'variants[1].tags: v1 already has a variant'],
+    ['image: a\nvariants: [{tags: [v1], image: b}]', 'variants[0].image: must be at the top of the file'],
+    ['image: a\nvariants: [{tags: [v1], prots: [80]}]', 'variants[0].prots: unknown field; did you mean "ports"?'],
     ['- image: a', 'the file must be one map of fields, beginning with `image: NAME`'],
     ['image: [', 'not valid YAML: '],
   ])('rejects %j: %s', (text, problem) => {

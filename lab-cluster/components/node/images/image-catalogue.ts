@@ -2,23 +2,29 @@
 // names.
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import type { Timing } from '../../../base/sim/timing.ts';
-import { type ImageFile, imageFiles } from '../generated/images.ts';
 import { asBase, builtDefinition, SCRATCH_IMAGE } from './built/built-definition.ts';
 import { type BuiltImage, type ImageRecipe, layerBytes, SCRATCH } from './built/built-image.ts';
 import { ImageRegistry, isOnRegistry } from './built/image-registry.ts';
+import { builtInFile, builtInImage } from './built-in-images.ts';
 import { isDistroless, withoutShell } from './distroless.ts';
 import type { ImageDefinition } from './image-definition.ts';
-import { readImage } from './image-file.ts';
 import { type ImageReference, parseImageReference } from './image-reference.ts';
 import { officialImages } from './official-images.ts';
 import { placeholderOf } from './program-traits.ts';
 import { hasInventedName, hasInventedTag, hasMovedToLegacy, isMissingLatest } from './registries.ts';
 import { hasTag } from './tag-rule.ts';
 import { unlistedImage, sizeFromName, withTiming } from './unlisted-image.ts';
+import { imageOfTag } from './variants.ts';
 import { imageOfVersion } from './versions.ts';
 
-/** `missing`: why the pull fails. */
-export type FoundImage = ImageReference & (PresentImage | { readonly missing: MissingImage });
+export type FoundImage = ImageReference & (PresentImage | AbsentImage);
+
+interface AbsentImage {
+  /** Why the pull fails. */
+  readonly missing: MissingImage;
+  /** What to do about an image that is `withdrawn`. */
+  readonly advice?: string;
+}
 
 export interface PresentImage {
   readonly definition: ImageDefinition;
@@ -29,9 +35,9 @@ export interface PresentImage {
 
 /**
  * `repository`: Docker Hub has no such repository, or it is private. `host`: no DNS server knows the registry.
- * `refused`: it is `localhost`.
+ * `refused`: it is `localhost`. `withdrawn`: its image file says that it has left its registry.
  */
-export type MissingImage = 'repository' | 'tag' | 'host' | 'refused';
+export type MissingImage = 'repository' | 'tag' | 'host' | 'refused' | 'withdrawn';
 
 const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'];
 /** Registries that mirror Docker Hub's official images under another path. */
@@ -65,9 +71,7 @@ export class ImageCatalogue {
   /** Whether the repository is an official one of Docker Hub, or has a built-in image file. */
   isWellKnown(repository: string): boolean {
     const canonical = repository.replace(MIRRORS, 'docker.io/library/');
-    return (
-      officialImages.has(canonical.replace('docker.io/library/', '')) || (fileNames ??= namesOfFiles()).has(canonical)
-    );
+    return officialImages.has(canonical.replace('docker.io/library/', '')) || builtInFile(canonical) !== undefined;
   }
 
   /**
@@ -142,7 +146,10 @@ export class ImageCatalogue {
     const canonical = repository.replace(MIRRORS, 'docker.io/library/');
     if ((hasMovedToLegacy(reference) || isMissingLatest(reference)) && !this.#userImages.has(canonical))
       return { ...reference, missing: 'tag' };
-    const definition = this.#userImages.get(canonical) ?? builtInImage(canonical);
+    const file = this.#userImages.get(canonical) ?? builtInImage(canonical);
+    const definition = file && imageOfTag(file, tag);
+    if (definition?.withdrawn !== undefined)
+      return { ...reference, missing: 'withdrawn', advice: definition.withdrawn };
     if (definition === undefined) {
       const host = repository.slice(0, repository.indexOf('/')).replace(/:\d+$/, '');
       if (RESERVED_HOST.test(host)) return { ...reference, missing: 'host' };
@@ -204,28 +211,4 @@ function sizeOf({ repository, sizeBytes }: ImageDefinition, tag: string): number
   if (sizeBytes === undefined) return sizeFromName(repository, tag);
   const share = /alpine/.test(tag) ? 0.3 : /slim/.test(tag) ? 0.35 : 1;
   return Math.round(sizeBytes * share);
-}
-
-/** Each image file is checked when a pod first uses the image, so that a cluster starts faster. */
-const builtIn = new Map<string, ImageDefinition>();
-let fileNames: ReadonlyMap<string, string> | undefined;
-
-function builtInImage(repository: string): ImageDefinition | undefined {
-  fileNames ??= namesOfFiles();
-  const file = fileNames.get(repository);
-  if (file === undefined) return undefined;
-  const known = builtIn.get(file);
-  if (known !== undefined) return known;
-  const read = readImage(JSON.parse((imageFiles[file] as ImageFile).json));
-  if (!read.ok) throw new Error(`images/${file}: ${read.problems.join('; ')}`);
-  const image: ImageDefinition = { ...read.image, isBuiltIn: true };
-  builtIn.set(file, image);
-  return image;
-}
-
-function namesOfFiles(): ReadonlyMap<string, string> {
-  const names = new Map<string, string>();
-  for (const [file, image] of Object.entries(imageFiles))
-    for (const name of image.names) names.set(parseImageReference(name)?.repository ?? '', file);
-  return names;
 }

@@ -39,6 +39,10 @@ export interface ImageDefinition {
   readonly isBuiltIn?: true;
   /** The file describes only these tags, because the others hold other programs. Absent: all of them. */
   readonly describedTags?: readonly string[];
+  /** What the image is under certain tags. The catalogue has applied the one that fits the tag. */
+  readonly variants?: readonly ImageVariant[];
+  /** The image has left its registry. The text says what to do instead, as a sentence without an end. */
+  readonly withdrawn?: string;
   /** A user has built the image from a Dockerfile. The other fields then begin as those of `baseImage`. */
   readonly built?: ImageRecipe & { readonly baseImage: ImageDefinition };
   /** A Dockerfile of the user's project builds the image. Every node has it, and can also pull it. */
@@ -57,6 +61,8 @@ export interface ImageDefinition {
   readonly extraPullMs: number;
   /** Absent: the program listens on the ports that the pod declares. */
   readonly ports?: readonly number[];
+  /** Variables that move the first of `ports`. The first one that names a port counts. */
+  readonly portFrom?: readonly string[];
   /**
    * The further ports on which a controller answers probes by default. Absent: they are unknown, so kubelab guesses
    * that the pod's probes are right.
@@ -92,6 +98,8 @@ export interface ImageDefinition {
   /** The real program has other pages than `page`, and may answer with another status. */
   readonly hasAssumedPages?: true;
   readonly routes: readonly ImageRoute[];
+  /** Commands that the real image lacks, but the scripts of its file need. They stand outside the PATH. */
+  readonly scriptTools?: readonly string[];
   /**
    * Mount paths and variables that configure the program. If a pod uses one, the program also opens the ports that the
    * pod declares.
@@ -224,13 +232,24 @@ export interface VersionChange extends VersionRange {
   readonly userName: string | undefined;
 }
 
-/** A path of the image's server whose answer a shell script prints. */
+export interface ImageVariant {
+  readonly tags: readonly string[];
+  readonly image: ImageDefinition;
+}
+
+/** A path of the image's server, with a fixed answer or a shell script that prints one. */
 export interface ImageRoute {
   readonly path: string;
+  /** Absent: it answers every method. */
+  readonly method?: string;
+  /** Absent: 200. */
+  readonly status?: number;
   /** The content type. */
   readonly type: string;
-  /** The values of the query are its variables: `query_name`. */
-  readonly script: string;
+  /** A route has either this or `text`. */
+  readonly script?: string;
+  /** With `{pod}`, `{path}`, `{ip}` and `{client}`. */
+  readonly text?: string;
 }
 
 export interface KeepsRunning {
@@ -243,6 +262,8 @@ export interface KeepsRunning {
 }
 
 export interface TagRule {
+  /** Only these tags exist, and the other fields don't count. */
+  readonly exact?: readonly string[];
   /** The newest known releases, one for each format: `1.31.4`, `v3.1.0`. */
   readonly newest: readonly string[];
   /** The last release of each older line: `1.27.5` is what the tag `1.27` means. */

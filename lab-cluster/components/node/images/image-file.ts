@@ -18,6 +18,7 @@ import {
 } from './image-definition.ts';
 import { parseImageReference } from './image-reference.ts';
 import { programTraitsOf } from './program-traits.ts';
+import { variantEntriesOf, withVariant } from './variants.ts';
 
 export type ImageFile =
   | { readonly ok: true; readonly image: ImageDefinition }
@@ -38,8 +39,19 @@ export function readImageText(text: string): ImageFile {
 /** Like `readImageText`, for YAML that is already parsed. */
 export function readImage(value: unknown): ImageFile {
   const problems: string[] = [];
-  const image = definitionOf(FieldReader.of(value, problems));
-  return problems.length === 0 && image !== undefined ? { ok: true, image } : { ok: false, problems };
+  const file = FieldReader.of(value, problems);
+  const entries = variantEntriesOf(file);
+  const image = definitionOf(file);
+  if (problems.length > 0 || image === undefined) return { ok: false, problems };
+  if (entries.length === 0) return { ok: true, image };
+  const describedTags = [...(image.describedTags ?? []), ...entries.flatMap(({ tags }) => tags)];
+  const variants = entries.flatMap(({ tags, fields }, index) => {
+    const own: string[] = [];
+    const variant = definitionOf(FieldReader.of(withVariant(value, fields), own));
+    problems.push(...own.map((problem) => `variants[${index}].${problem}`));
+    return variant === undefined ? [] : [{ tags, image: { ...variant, describedTags } }];
+  });
+  return problems.length === 0 ? { ok: true, image: { ...image, describedTags, variants } } : { ok: false, problems };
 }
 
 function definitionOf(file: FieldReader): ImageDefinition | undefined {
@@ -61,13 +73,14 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
   const requiredEnv = file.group('requiredEnv', requiredEnvOf);
   const data = file.group('data', dataOf);
   const optionFiles = file.texts('optionFiles');
+  const withdrawn = file.text('withdrawn');
   const definition = {
     ...programTraitsOf(file),
     aliases,
     extraPullMs: file.duration('extraPullTime') ?? 0,
     tlsPorts: file.ports('tlsPorts'),
     protocol: file.choice('protocol', ['http', 'tcp']) ?? 'http',
-    routes: file.items('routes', routeOf),
+    routes: file.items('routes', routesOf).flat(),
     configuredBy: file.texts('configuredBy'),
     ...(optionFiles.length > 0 && { optionFiles }),
     startMs: file.duration('startTime') ?? DEFAULT_START_MS,
@@ -97,6 +110,9 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
     ...(file.has('describedTags') && { describedTags: file.requiredTexts('describedTags') }),
     ...(sizeMB === undefined ? {} : { sizeBytes: sizeMB * MB }),
     ...(ports === undefined ? {} : { ports }),
+    ...(file.has('portFrom') && { portFrom: file.requiredTexts('portFrom') }),
+    ...(file.has('scriptTools') && { scriptTools: file.requiredTexts('scriptTools') }),
+    ...(withdrawn === undefined ? {} : { withdrawn }),
     ...(file.has('healthPorts') && { healthPorts: file.ports('healthPorts') }),
     ...(file.has('healthPaths') && { healthPaths: file.items('healthPaths', healthPathsOf) }),
     ...(page === undefined ? {} : { page }),
@@ -111,6 +127,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
     ...(exit === undefined ? {} : { exit }),
     ...(requiredEnv === undefined ? {} : { requiredEnv }),
   } as const;
+  if (file.has('portFrom') && !ports?.length) file.addProblem('portFrom', 'needs a default port in ports');
   file.rejectUnknownFields();
   return repository === undefined ? undefined : { repository, ...definition };
 }
@@ -145,6 +162,7 @@ function repositoryOf(file: FieldReader, field: string, name: string | undefined
 
 function tagRule(group: FieldReader): TagRule {
   return {
+    ...(group.has('exact') && { exact: group.texts('exact') }),
     newest: group.texts('newest'),
     lines: group.texts('lines'),
     words: group.texts('words'),
@@ -197,12 +215,22 @@ function stopOf(file: FieldReader): ImageDefinition['stop'] {
   return stop ?? DEFAULT_STOP;
 }
 
-function routeOf(entry: FieldReader): ImageRoute {
-  return {
-    path: entry.requiredText('path') ?? '',
+/** An entry with several paths is one route for each. */
+function routesOf(entry: FieldReader): readonly ImageRoute[] {
+  const paths = Array.isArray(entry.value('path')) ? entry.requiredTexts('path') : [entry.requiredText('path') ?? ''];
+  const method = entry.choice('method', ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS']);
+  const status = entry.number('status', 200, 599);
+  const text = entry.text('text');
+  const script = entry.text('script');
+  if (entry.has('text') === entry.has('script')) entry.addProblem('script', 'a route must have either script or text');
+  const route = {
     type: entry.text('type') ?? 'text/html',
-    script: entry.requiredText('script') ?? '',
+    ...(method !== undefined && { method }),
+    ...(status !== undefined && { status: Math.floor(status) }),
+    ...(text !== undefined && { text }),
+    ...(script !== undefined && { script }),
   };
+  return paths.map((path) => ({ path, ...route }));
 }
 
 function writeOf(entry: FieldReader): NeededWrite {

@@ -1,4 +1,4 @@
-// Lists the images that have a file, for completion in the editor.
+// Lists the images that have a file, for completion in the editor. It leaves out those of courses.
 import { imageFiles } from '../generated/images.ts';
 
 export interface KnownImage {

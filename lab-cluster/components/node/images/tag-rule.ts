@@ -15,6 +15,7 @@ const MAX_PATCH = 20;
 const MAX_LASTING_MAJOR = 3;
 
 export function hasTag(rule: TagRule, tag: string): boolean {
+  if (rule.exact !== undefined) return rule.exact.includes(tag);
   const [first = '', ...rest] = tag.split('-');
   if (rule.onlyReleases === true && !(Number(/^v?\d+\.\d+\.(\d+)$/.exec(first)?.[1]) <= MAX_PATCH)) return false;
   const isWord = (part: string): boolean => tag !== '' && (rule.words.includes(part) || COMMON_WORD.test(part));

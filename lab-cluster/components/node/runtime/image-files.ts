@@ -32,6 +32,9 @@ export const UNKNOWN_PROGRAM = 'unknown';
 /** Starts the simulated server of an image, with the lines that it prints at its start. */
 export const SERVER_ENTRY = '/usr/local/bin/start-server';
 
+/** The folder of an image's `scriptTools`. */
+export const SCRIPT_TOOLS = '/opt/kubelab';
+
 /** Commands of a node that images have, too. */
 export const ETCD_TOOLS = ['etcdctl', 'etcdutl'];
 
@@ -78,6 +81,8 @@ export function imageFiles(image: ImageDefinition): Volume {
       if (image.server !== undefined && image.contents === 'any' && program === name) linkToBaseProgram(volume, name);
       putProgram(volume, name, program, '/', toolkitOf(image.contents));
     }
+    for (const name of image.scriptTools ?? [])
+      putProgram(volume, `${SCRIPT_TOOLS}/${name}`, name === KUBECTL || commonPrograms().has(name) ? name : 'absent');
     for (const [path, content] of Object.entries(image.files)) putOwnFile(volume, toBytes(path), toBytes(content));
     for (const name of Object.keys(image.lacks ?? {})) removeProgram(volume, name);
     for (const account of image.accounts) putAccount(volume, account);

@@ -4,6 +4,7 @@ import { rootPowers } from '../../../unix/system/capabilities.ts';
 import { isConfigured, isWithin } from '../images/configured-by.ts';
 import type { FileState, ImageDefinition, ImageExit } from '../images/image-definition.ts';
 import { keepsRunning } from '../images/keeps-running.ts';
+import { movedPorts } from '../images/moved-ports.ts';
 import { versionOf } from '../images/versions.ts';
 import type { ContainerConfig } from './cri.ts';
 import type { Print, Program } from './program.ts';
@@ -35,6 +36,8 @@ export function imageProgram(image: ImageDefinition, config: ContainerConfig, op
       isPlaceholder: true,
       ...placeholderPorts(image, config, options),
     };
+  const moved = image.portFrom && movedPorts(image, (name) => config.env.findLast((each) => each.name === name)?.value);
+  if (moved !== undefined) return servingProgram({ ...image, ports: moved }, texts, moved, prints);
   const isHealthProbed = config.probedPorts?.some((port) => image.healthPorts?.includes(port)) === true;
   if (!hasOwnFiles || image.ports === undefined || isHealthProbed)
     return servingProgram(image, texts, portsOf(image, config), prints);

@@ -7,6 +7,7 @@ import { loadPrograms } from '../../../unix/load-programs.ts';
 import type { Bytes, Process } from '../../../unix/program.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
 import { fillText } from './container-output.ts';
+import { SCRIPT_TOOLS } from './image-files.ts';
 import type { Program } from './program.ts';
 import { openDataFolder } from './start/data-folder.ts';
 
@@ -59,7 +60,8 @@ function serveDescribed(
     requestMs,
     requestLog,
     webhookRules,
-  }: Pick<ImageDefinition, 'routes' | 'requestMs' | 'requestLog' | 'webhookRules'> = {
+    scriptTools,
+  }: Pick<ImageDefinition, 'routes' | 'requestMs' | 'requestLog' | 'webhookRules' | 'scriptTools'> = {
     routes: [],
     requestMs: 0,
   },
@@ -79,7 +81,12 @@ function serveDescribed(
     exitCode,
     requestMs,
     ...(requestLog === undefined ? {} : { logLine }),
-    routes: routes.map(({ path, type, script }) => ({ path, type, script: toBytes(script) })),
+    routes: routes.map(({ script, text, ...route }) => ({
+      ...route,
+      ...(script !== undefined && { script: toBytes(script) }),
+      ...(text !== undefined && { text: toBytes(text) }),
+    })),
+    ...(scriptTools && { toolFolder: SCRIPT_TOOLS }),
     ...(page === undefined ? {} : { page: toBytes(page) }),
   })(process);
 }

@@ -188,11 +188,15 @@ function* run(process: Process, { onServe, podName, image }: ProgramHost, progra
   else process.onSignal('TERM', () => (isStopping = true));
   onServe(server);
   const listener = server.ports.length > 0 ? process.fork((child) => serveLater(child, image, server)) : undefined;
+  // A server with routes is the whole program, so the program fails if its port is taken.
+  const failsWithListener = listener !== undefined && image.routes.length > 0;
+  if (failsWithListener) process.onSignal('CHLD', () => {});
   const endUs = startUs + (lifetimeUs(program) ?? Number.POSITIVE_INFINITY);
   const due = prints.map((print) => ({ ...print, atUs: startUs + print.atMs * 1000 }));
   const say = (text: string): Task<unknown> =>
     process.print(toBytes(`${fillText(text, { name: podName, calendar: clock.calendar }, clock.nowUs)}\n`));
   while (!isStopping && clock.nowUs < endUs) {
+    if (failsWithListener && !listener.isRunning) return yield* listener.wait();
     for (const print of due) {
       if (print.atUs > clock.nowUs) continue;
       yield* say(print.text);

@@ -2,6 +2,7 @@
 // Models pkg/kubelet/prober and pkg/probe, including their messages.
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { probeHttp, probeTcp } from '../../../unix/http/probe.ts';
+import { matchesRoute } from '../../../unix/http/paths.ts';
 import { withDeadline } from '../../../unix/sockets/deadline.ts';
 import { isLoopback } from '../../../unix/sockets/loopback.ts';
 import type { ComponentSocket } from './component-types.ts';
@@ -50,8 +51,7 @@ export function* probeContainer(
     return reachesPod && isPortOpen(sim, ip, port)
       ? { success: true, output: '' }
       : yield* probeTcp(connect, host, port);
-  const isComputed = !container.isProcess && container.definition.server === undefined && container.fault === undefined;
-  if (reachesPod && isComputed && acceptsAt(sim.machine, container, port, sim.clock.nowUs)) {
+  if (reachesPod && isComputed(container, action) && acceptsAt(sim.machine, container, port, sim.clock.nowUs)) {
     return computedAnswer(container, ip, action);
   }
   const { scheme, path, userAgent, headers = [], timeoutSeconds = 1 } = action;
@@ -63,6 +63,12 @@ export function* probeContainer(
     probeHttp(connect, { scheme, host, port, path, userAgent, headers: given }),
   );
   return result ?? { success: false, output: `Get "${urlOf(ip, action)}": ${HTTP_TIMED_OUT}` };
+}
+
+/** Whether the answer is the image's one page, so that no process has to be asked. */
+function isComputed({ isProcess, definition, fault }: ContainerRecord, { path }: HttpAction): boolean {
+  if (isProcess || definition.server !== undefined || fault !== undefined) return false;
+  return !definition.routes.some((route) => matchesRoute(route, 'GET', path.replace(/\?.*/, '').replace(/^\/?/, '/')));
 }
 
 /**

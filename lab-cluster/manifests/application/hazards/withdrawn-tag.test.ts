@@ -1,4 +1,4 @@
-// Tests the warning about the version tags of Bitnami's images.
+// Tests the warning about images and tags that have left their registry.
 import { expect, test } from 'vitest';
 import { mistakeLines } from '../testing.ts';
 
@@ -8,6 +8,12 @@ const linesFor = (image: string): readonly string[] =>
 test('a version tag below docker.io/bitnami gets its new name', () => {
   expect(linesFor('docker.io/bitnami/kafka:3.7')).toEqual([
     'image-tag-withdrawn Pod/a spec.containers[0].image: Bitnami moved its version tags, such as 3.7, from docker.io/bitnami to docker.io/bitnamilegacy in 2025. Write docker.io/bitnamilegacy/kafka:3.7, which gets no updates, or choose another image',
+  ]);
+});
+
+test('an image that has left its registry gets the advice of its file', () => {
+  expect(linesFor('tutum/curl')).toEqual([
+    'image-tag-withdrawn Pod/a spec.containers[0].image: tutum/curl has been removed from its registry. Use curlimages/curl instead',
   ]);
 });
 

@@ -1,4 +1,4 @@
-// Docker Hub no longer has the version tags of Bitnami's images, and some repositories have no tag `latest`.
+// Some images have left their registry, such as the version tags of Bitnami's, and some have no tag `latest`.
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import type { MissingImage } from '../../../components/node/images/image-catalogue.ts';
@@ -15,6 +15,11 @@ const causes = defineWording({
     state: 'cannot pull its image',
     because: `${found.repository} has no latest tag, which is also the default`,
     repair: safe('Add a version tag to the image'),
+  }),
+  withdrawn: ({ image, advice }: { image: string; advice: string }) => ({
+    state: 'cannot pull its image',
+    because: `${image} has been removed from its registry`,
+    repair: safe(advice),
   }),
   movedToLegacy: ({
     found,
@@ -41,6 +46,15 @@ export const withdrawnTag = defineRule<Finding>({
       const { image = '' } = container;
       const found = images.find(image);
       if (found === undefined || !('missing' in found) || activityOf(object) === 'idle') continue;
+      if (found.advice !== undefined)
+        yield {
+          name: 'image-tag-withdrawn',
+          outcome: 'fails',
+          object,
+          path: [...path, 'image'],
+          stopsPod: 'at-start',
+          ...causes.withdrawn({ image, advice: found.advice }),
+        };
       if (isMissingLatest(found))
         yield {
           name: 'image-tag-withdrawn',

@@ -46,7 +46,7 @@ export function imageNeeds(model: Application): readonly Need[] {
     imageFieldsOf(object).flatMap(({ image = '', path, policy, policyPath }): readonly Need[] => {
       const found = images.find(image);
       if (found !== undefined && 'definition' in found && found.definition.project !== undefined) return [];
-      const isUnpublished = found !== undefined && 'missing' in found && found.missing !== 'tag';
+      const isUnpublished = found !== undefined && 'missing' in found && !['tag', 'withdrawn'].includes(found.missing);
       if (!isUnpublished && policy !== 'Never') return [];
       const isMisspelt = model
         .mistakesOf(object)

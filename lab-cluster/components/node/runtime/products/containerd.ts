@@ -1,6 +1,7 @@
 // containerd, with runc. Models containerd 2.1: internal/cri/server and core/remotes.
 import { USUAL_CAPABILITIES } from '../../../../unix/system/capabilities.ts';
 import type { RuntimeProduct } from './product.ts';
+import { pullProblemOf } from './pull-problem.ts';
 import { notFound, refusedAt, runcError, runcWeight } from './low-level.ts';
 
 const START_ERROR =
@@ -51,7 +52,7 @@ export const containerd: RuntimeProduct = {
       'no-login':
         'pull access denied, repository does not exist or may require authorization: authorization failed: no basic auth credentials',
       'wrong-login': `unexpected status from HEAD request to ${url}: 401 Unauthorized`,
-    }[missing];
+    }[pullProblemOf(missing)];
     const message = `failed to pull and unpack image "${full}": failed to resolve reference "${full}": ${why}`;
     return { code: missing === 'tag' ? 'NotFound' : 'Unknown', message };
   },

@@ -1,6 +1,7 @@
 // CRI-O, with crun. Models CRI-O 1.34: server/, internal/oci and internal/storage.
 import { shortImageName } from './image-names.ts';
 import type { RuntimeProduct } from './product.ts';
+import { pullProblemOf } from './pull-problem.ts';
 import { crunError, crunWeight, notFound, refusedAt } from './low-level.ts';
 
 export const crio: RuntimeProduct = {
@@ -54,7 +55,7 @@ export const crio: RuntimeProduct = {
       refused: `pinging container registry ${registry}: Get "${url}": ${refusedAt(registry)}`,
       'no-login': `${manifest}: authentication required`,
       'wrong-login': `${manifest}: authentication required`,
-    }[missing];
+    }[pullProblemOf(missing)];
     const image = `initializing source docker://${shortImageName(full)}: ${why}`;
     const message = `unable to pull image or OCI artifact: pull image err: ${image}; artifact err: get manifest: build image source: ${why}`;
     return { code: 'Unknown', message };

@@ -4,6 +4,7 @@
 import { USUAL_CAPABILITIES } from '../../../../unix/system/capabilities.ts';
 import { shortImageName } from './image-names.ts';
 import type { RuntimeProduct } from './product.ts';
+import { pullProblemOf } from './pull-problem.ts';
 import { notFound, refusedAt, runcError, runcWeight } from './low-level.ts';
 
 const DAEMON = 'Error response from daemon: ';
@@ -52,7 +53,7 @@ export const docker: RuntimeProduct = {
       refused: `Get "http://${registry}/v2/": ${refusedAt(registry, 80)}`,
       'no-login': `Head "https://${registry}/v2${repository.slice(registry.length)}/manifests/${digest || tag}": no basic auth credentials`,
       'wrong-login': 'unauthorized: authentication required',
-    }[missing];
+    }[pullProblemOf(missing)];
     return { code: 'Unknown', message: `${DAEMON}${why}` };
   },
   seccompError: (container, path) =>

@@ -60,8 +60,10 @@ function* ofProgram(image: ImageDefinition, config: ContainerConfig, entry: Entr
     yield placeholderFact(entry.program);
   } else if (isOwnProgram(entry)) {
     yield* unparsedOptions(image, config, entry);
-    yield* undescribedTag(image, config);
   }
+  // The image's own command may be a script, which is no less specific to a tag than a server is.
+  if (entry.program?.isPlaceholder !== true && (isOwnProgram(entry) || startsOwnCommand(image, config)))
+    yield* undescribedTag(image, config);
   yield* guessedPorts(image, config, entry);
   yield* untestedPages(image, config);
   if (!hasBuiltInProgram(image) || !leadsToOwnProgram(image, entry)) return yield* runtimeNeeds(config);
@@ -98,6 +100,11 @@ function guessedPorts(image: ImageDefinition, config: ContainerConfig, { program
   const unconfirmed = [...guessedProbePorts(image, config), ...declaredProbePorts(image, config)];
   const ports = unconfirmed.filter((port) => program?.ports.includes(port) !== false);
   return ports.length === 0 ? [] : [{ type: 'guessed-ports', ports }];
+}
+
+function startsOwnCommand({ entrypoint, command: own }: ImageDefinition, { command, args }: ContainerConfig): boolean {
+  if (command.length > 0) return command[0] === entrypoint?.[0];
+  return entrypoint !== undefined || (own !== undefined && args.length === 0);
 }
 
 function undescribedTag({ describedTags, built }: ImageDefinition, config: ContainerConfig): readonly StartGap[] {

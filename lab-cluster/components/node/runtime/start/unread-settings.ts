@@ -46,13 +46,17 @@ const USUAL_CONFIGURATION = /conf|\/etc(?:\/|$)|\.(?:cfg|cnf|ini|toml|hcl|proper
 
 export function* unreadSettings(image: ImageDefinition, config: ContainerConfig): Iterable<StartGap> {
   const { files, variables } = unreadBy(image);
-  const paths = userFiles(image, config).filter((path) => files?.test(path));
+  const paths = userFiles(image, config).filter((path) => files?.test(path) && !isReadByScript(image, path));
   if (paths.length > 0) yield { type: 'unread-files', paths };
   // A start condition tests a variable only for some mistakes, so a server's gap stays one.
   const names = (config.ownVariables ?? []).filter(
     (name) => variables?.test(name) === true && (image.server !== undefined || !mentions(image, name)),
   );
   if (names.length > 0) yield { type: 'unread-variables', names };
+}
+
+function isReadByScript({ routes }: ImageDefinition, path: string): boolean {
+  return routes.some(({ script }) => script?.includes(path));
 }
 
 function unreadBy({ server, repository, configuredBy }: ImageDefinition): Unread {

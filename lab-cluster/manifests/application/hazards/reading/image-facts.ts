@@ -43,6 +43,8 @@ export function fixedPortsOf(container: Container, around: Surroundings): readon
     return undefined;
   const isConfigured = (setting: string): boolean =>
     volumeMounts.some(({ mountPath }) => mountPath.startsWith(setting) || setting.startsWith(mountPath));
-  const isMoved = env.some(({ name }) => /PORT|ADDR|LISTEN|BIND|FLAGS|OPTS|ARGS|CONF/i.test(name));
+  const isMoved = env.some(
+    ({ name }) => /PORT|ADDR|LISTEN|BIND|FLAGS|OPTS|ARGS|CONF/i.test(name) || definition.portFrom?.includes(name),
+  );
   return isMoved || definition.configuredBy.some(isConfigured) ? undefined : definition.ports;
 }
