@@ -262,6 +262,7 @@ function explorerOf(app: App) {
 
 /** Everything that the user sees, besides the cluster view, the tree and the status bar. */
 function createViews(app: App, files: WorkspaceFiles): readonly vscode.Disposable[] {
+  app.notes.restore();
   const { lab, manifests, clusterView, reader, documents, verdicts } = app;
   return [
     verdicts,

@@ -39,7 +39,7 @@ import type { KubernetesVersion } from './project/kubernetes-version.ts';
 import type { Rejections } from './window/rejections.ts';
 import type { Layout } from './layout/layout.ts';
 import type { AppliedFileIndex } from './window/applied-file-index.ts';
-import type { FieldWish } from '../webview/extension-api.ts';
+import type { FieldWish, PickedObject, ShownStep } from '../webview/extension-api.ts';
 
 /** The files, settings and objects that the manifest worker needs for warnings. The preview is drawn from them, too. */
 interface WarningInputs {
@@ -68,7 +68,12 @@ export interface App {
   readonly manifests: Manifests;
   readonly warnings: WarningInputs;
   /** The notes of Explain This File. */
-  readonly notes: { toggle(document: vscode.TextDocument): void; dispose(): void };
+  readonly notes: {
+    restore(): void;
+    toggle(uri: vscode.Uri): void;
+    set(uri: vscode.Uri, isOn: boolean): void;
+    dispose(): void;
+  };
   readonly refusals: Refusals;
   readonly rejections: Rejections;
   readonly results: FolderResults;
@@ -90,7 +95,13 @@ export interface App {
   readonly clusterView: ClusterView;
   readonly appliedFiles: AppliedFileIndex;
   /** The object or field that the picture, the tree and the editor mark together. */
-  readonly selection: { takeFromView(object: string): void; showField(wish: FieldWish): Promise<void> };
+  readonly selection: {
+    takeFromView(picked: PickedObject): Promise<void>;
+    showField(wish: FieldWish): Promise<void>;
+    showLine(uri: string, line: number): Promise<void>;
+    explainAt(document: vscode.TextDocument, position: vscode.Position): void;
+    markStep(step: ShownStep | undefined): Promise<void>;
+  };
   readonly documents: ObjectDocuments;
   readonly liveFiles: LiveFiles;
   readonly diffs: DiffDocuments;

@@ -243,3 +243,5 @@ export {
   RELEASES,
 } from './api/shared/releases/release.ts';
 export type { ActionMark } from './api/shared/requests/action-mark.ts';
+export type { ExplainedField } from './manifests/fields/field-types.ts';
+export type { PartnerRole } from './manifests/fields/partner-types.ts';

@@ -4,6 +4,9 @@ import type { Remedy } from '../lab-cluster/base/text/remedy.ts';
 import type { LabMethods } from '../lab-cluster/host/protocol.ts';
 import type { Analogy } from '../lab-cluster/index.ts';
 import type { BuildPart } from '../lab-cluster/pictures/architecture/subjects/construction-types.ts';
+import type { PicturePart } from '../lab-cluster/pictures/diagram-types.ts';
+import type { FlowStep } from '../lab-cluster/pictures/flow-types.ts';
+import type { FileLine } from './line-protocol.ts';
 import type { BoxAddress, ManifestPlace } from '../lab-cluster/pictures/inside/box-types.ts';
 import type { ChangedField } from '../lab-cluster/pictures/inside/what-if/change-types.ts';
 import type { Entrance } from '../lab-cluster/pictures/request/entrance-types.ts';
@@ -38,6 +41,7 @@ export const viewMethods = [
   'requests',
   'flow',
   'flows',
+  'stepOfField',
   'explain',
   'whatIfFields',
   'beginWhatIf',
@@ -64,6 +68,13 @@ export interface LabCall {
   readonly method: ViewMethod;
   readonly params: LabMethods[ViewMethod]['params'];
 }
+
+export interface PickedObject {
+  readonly object: string;
+  readonly part?: PicturePart | undefined;
+}
+
+export type ShownStep = Pick<FlowStep, 'span' | 'spans'>;
 
 export interface FieldWish {
   readonly place: ManifestPlace;
@@ -93,8 +104,10 @@ export interface ExtensionQueries {
 export interface ExtensionCommands {
   /** The extension can't read the width of the window, which decides how many columns have room. */
   noteWindow(window: { readonly widthPx: number }): void;
-  /** The user has selected an object in a picture. */
-  noteSelection(selection: { readonly object: string }): void;
+  /** The user has selected an object in a picture, or clicked one part of its card. */
+  noteSelection(selection: PickedObject): void;
+  /** The replay has come to another step, or has ended. */
+  noteStep(replay: { readonly step: ShownStep | undefined }): void;
   noteBox(box: { readonly address: BoxAddress | undefined }): void;
   /** A replay has begun or ended. Its instants are none that the user has chosen. */
   noteReplay(replay: { readonly isPlaying: boolean }): void;
@@ -107,6 +120,8 @@ export interface ExtensionCommands {
   /** Opens a file of the preview. */
   openFile(wish: { readonly file: string; readonly line: number }): void;
   showField(wish: FieldWish): void;
+  /** Shows and marks a line, and leaves the focus and the cursor where they are. */
+  showLine(line: Pick<FileLine, 'uri' | 'number'>): void;
   /** Opens the line of the rejected Apply. Without one, it shows the output. */
   openRejected(): void;
   openSample(): void;

@@ -16,6 +16,7 @@ import type { Cursor, LabState, ServicePort } from '../lab-cluster/host/protocol
 import type { BoxAddress } from '../lab-cluster/pictures/inside/box-types.ts';
 import type { Remedy } from '../lab-cluster/base/text/remedy.ts';
 import type { KnownRoute, ProjectResult } from '../lab-cluster/pictures/result-types.ts';
+import type { CursorLine, StepLines } from './line-protocol.ts';
 import type { ActionCommand } from '../lab-cluster/base/text/object-actions.ts';
 
 /** What the extension does with the changed field of a What if. `find` only asks for the name of its file. */
@@ -225,6 +226,8 @@ export interface StoredEditorState extends EmptyState {
   readonly waitingToOpen: string | undefined;
   /** The film of the newest check. */
   readonly film: ShownFilm | undefined;
+  /** The lines that the step of the replay has used. */
+  readonly stepLines: StepLines | undefined;
   /** A hash of the present text of each file that a What if has tried, by URI. */
   readonly triedFiles: Readonly<Record<string, number>> | undefined;
 }
@@ -252,6 +255,7 @@ export const firstEditorState: StoredEditorState = {
   known: undefined,
   waitingToOpen: undefined,
   film: undefined,
+  stepLines: undefined,
   triedFiles: undefined,
 };
 
@@ -308,6 +312,8 @@ export type Navigation =
    * it is.
    */
   | { readonly type: 'highlight'; readonly object: string; readonly isCursor?: true }
+  /** The cursor has moved. Without `line`, there is nothing to say about its new place. */
+  | { readonly type: 'explainLine'; readonly line?: CursorLine }
   /** The view answers by calling `savePicture`. */
   | { readonly type: 'askPicture' };
 

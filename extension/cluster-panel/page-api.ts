@@ -40,7 +40,8 @@ function commandsOf(app: App): Commands {
   const { shown, previews, empty, films, memory } = app.clusterView;
   return {
     noteWindow: ({ widthPx }) => app.columns.noteWindowWidth(widthPx),
-    noteSelection: ({ object }) => app.selection.takeFromView(object),
+    noteSelection: (picked) => app.selection.takeFromView(picked),
+    noteStep: ({ step }) => app.selection.markStep(step),
     remember: ({ field, value }) => memory.keep(field, value),
     noteBox: ({ address }) => (shown.box = address),
     noteReplay: ({ isPlaying }) => (shown.isReplaying = isPlaying),
@@ -49,6 +50,7 @@ function commandsOf(app: App): Commands {
     openSource: async (line) => app.appliedFiles.open(line, await app.columns.forFiles()),
     openFile: ({ file, line }) => previews.owner?.openFile(file, line),
     showField: (wish) => app.selection.showField(wish),
+    showLine: ({ uri, number }) => app.selection.showLine(uri, number),
     openRejected: () => app.rejections.open(),
     openSample: () => run('openSample'),
     openLesson: () => run('openLessonText'),

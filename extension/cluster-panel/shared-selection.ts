@@ -6,7 +6,10 @@ import { manifestFiles } from '../editor/manifests.ts';
 import { keyText, ownersOf } from '../kube/owners.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import type { Explorer } from '../explorer/explorer.ts';
-import type { FieldWish } from '../../webview/extension-api.ts';
+import type { PicturePart } from '../../lab-cluster/pictures/diagram-types.ts';
+import type { FieldWish, PickedObject, ShownStep } from '../../webview/extension-api.ts';
+import { LineUnderCursor } from './line-under-cursor.ts';
+import type { StepMarks } from './step-marks.ts';
 
 export class SharedSelection implements vscode.Disposable {
   readonly #app: App;
@@ -16,14 +19,20 @@ export class SharedSelection implements vscode.Disposable {
   #mark: vscode.TextEditorDecorationType | undefined;
   /** The file and the number of the manifest that has the cursor. */
   #underCursor = '';
+  readonly #line: LineUnderCursor;
+  /** Their code loads with the first replay. */
+  #stepMarks: Promise<StepMarks> | undefined;
+  /** Grows whenever the mark goes, so that a late answer marks nothing. */
+  #marks = 0;
 
   constructor(app: App, explorer: Explorer) {
     this.#app = app;
     this.#explorer = explorer;
+    this.#line = new LineUnderCursor(app);
     const { clusterView } = app;
     this.#subscriptions = vscode.Disposable.from(
       explorer.onSelected((ref) => {
-        this.#markManifest(undefined);
+        this.#unmark();
         clusterView.highlight(refText(ref));
       }),
       vscode.window.onDidChangeTextEditorSelection((event) => this.#followCursor(event)),
@@ -31,32 +40,63 @@ export class SharedSelection implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#markManifest(undefined);
+    this.#unmark();
+    this.#line.dispose();
+    void this.#stepMarks?.then((marks) => marks.dispose());
     this.#subscriptions.dispose();
   }
 
   /** The user has selected an object in a picture. */
-  takeFromView(object: string): void {
+  async takeFromView({ object, part }: PickedObject): Promise<void> {
     const ref = parseRef(object);
-    if (ref !== undefined) this.#explorer.reveal(ref);
-    this.#markManifest(ref);
+    this.#line.clear();
+    this.#unmark();
+    if (ref === undefined) return;
+    this.#explorer.reveal(ref);
+    await this.#markManifest(ref, part);
+  }
+
+  async markStep(step: ShownStep | undefined): Promise<void> {
+    this.#stepMarks ??= import('./step-marks.ts').then(({ StepMarks }) => new StepMarks(this.#app));
+    await (await this.#stepMarks).show(step);
+  }
+
+  /** Does what a click at this place would do. */
+  explainAt(document: vscode.TextDocument, position: vscode.Position): void {
+    this.#line.follow(document, position, false);
+  }
+
+  /** `line` is counted from 1. */
+  async showLine(uri: string, line: number): Promise<void> {
+    const document = await vscode.workspace.openTextDocument(vscode.Uri.parse(uri));
+    const visible = vscode.window.visibleTextEditors.find((each) => each.document === document);
+    const viewColumn = visible?.viewColumn ?? (await this.#app.columns.forFiles());
+    const editor = await vscode.window.showTextDocument(document, { viewColumn, preserveFocus: true });
+    const { range } = document.lineAt(Math.min(line, document.lineCount) - 1);
+    this.#unmark();
+    editor.setDecorations((this.#mark = createMark()), [range]);
+    editor.revealRange(range, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
   }
 
   /** Shows and marks the line of a field. */
   async showField(wish: FieldWish): Promise<void> {
     const shown = await (await import('../inside/show-field.ts')).showField(this.#app, wish);
-    this.#markManifest(undefined);
+    this.#unmark();
     shown?.editor.setDecorations((this.#mark = createMark()), [shown.range]);
     if (shown === undefined || wish.purpose !== 'edit') return;
     await (await import('../inside/offer-fix.ts')).offerFix(this.#app, shown.editor.document, shown.range.start.line);
   }
 
-  /** A pod has the manifest of its workload. Without `ref`, the mark goes. */
-  #markManifest(ref: ObjectRef | undefined): void {
+  #unmark(): void {
+    this.#marks++;
     this.#mark?.dispose();
     this.#mark = undefined;
-    if (ref === undefined) return;
-    const { store, manifests, namespaces } = this.#app;
+  }
+
+  /** A pod has the manifest of its workload. If no line of it gives the part, the whole manifest is marked. */
+  async #markManifest(ref: ObjectRef, part: PicturePart | undefined): Promise<void> {
+    const { store, manifests, namespaces, reader } = this.#app;
+    const marks = this.#marks;
     const stored = store.get(ref.plural, keyText(ref));
     const wanted = [ref, ...(stored === undefined ? [] : ownersOf(stored, store))].map(refText);
     for (const editor of vscode.window.visibleTextEditors) {
@@ -67,11 +107,16 @@ export class SharedSelection implements vscode.Disposable {
         return named !== undefined && wanted.includes(refText(named));
       });
       if (outline === undefined) continue;
-      const range = new vscode.Range(
+      const asked = { file: String(document.uri), text: document.getText(), offset: outline.start };
+      const lines = part === undefined ? [] : await reader.call('shownLines', { ...asked, part });
+      if (marks !== this.#marks) return;
+      const whole = new vscode.Range(
         document.positionAt(outline.start),
         document.positionAt(Math.max(outline.start, outline.end - 1)),
       );
-      editor.setDecorations((this.#mark ??= createMark()), [range]);
+      const ranges = lines.map((line) => new vscode.Range(line - 1, 0, line - 1, 0));
+      const [range = whole] = ranges;
+      editor.setDecorations((this.#mark ??= createMark()), ranges.length > 0 ? ranges : [whole]);
       const isInSight = editor.visibleRanges.some(
         ({ start, end }) => start.line <= range.end.line && range.start.line <= end.line,
       );
@@ -88,9 +133,9 @@ export class SharedSelection implements vscode.Disposable {
     const { clusterView, manifests, namespaces } = this.#app;
     const { Keyboard, Mouse } = vscode.TextEditorSelectionChangeKind;
     if (kind !== Keyboard && kind !== Mouse) return;
-    this.#markManifest(undefined);
+    this.#unmark();
     const outlines = clusterView.isVisible ? manifests.of(document)?.documents : undefined;
-    if (outlines === undefined || selection === undefined) return;
+    if (outlines === undefined || selection === undefined) return this.#line.clear();
     const offset = document.offsetAt(selection.active);
     const index = outlines.findIndex(({ start, end }) => start <= offset && offset <= end);
     const outline = outlines[index];
@@ -99,6 +144,7 @@ export class SharedSelection implements vscode.Disposable {
     this.#underCursor = place;
     const ref = outline && refOfManifest(outline, namespaces.of(document.uri));
     if (isNew && ref !== undefined) clusterView.highlight(refText(ref), { isCursor: true });
+    this.#line.follow(document, selection.active, kind === Keyboard);
   }
 }
 

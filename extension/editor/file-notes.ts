@@ -11,10 +11,12 @@ import { menuPaths } from './manifest-keys.ts';
 
 /** VS Code doesn't say how wide an editor is, so a longer note is cut, and its hover has the rest. */
 const MAX_SHOWN_LENGTH = 110;
+const SAVED_FILES = 'kubelab.explainedFiles';
 
 export class FileNotes implements vscode.Disposable {
   readonly #app: () => App;
-  readonly #documents = new Set<vscode.TextDocument>();
+  /** The URIs of the files that have their notes switched on. */
+  readonly #files = new Set<string>();
   /** They exist only while a file has its notes switched on. */
   #active: { readonly type: vscode.TextEditorDecorationType; readonly subscriptions: vscode.Disposable } | undefined;
   #isWorking = false;
@@ -24,8 +26,21 @@ export class FileNotes implements vscode.Disposable {
     this.#app = app;
   }
 
-  toggle(document: vscode.TextDocument): void {
-    if (!this.#documents.delete(document)) this.#documents.add(document);
+  /** A reload of the window keeps the notes. */
+  restore(): void {
+    for (const file of this.#app().extension.workspaceState.get<readonly string[]>(SAVED_FILES, []))
+      this.#files.add(file);
+    if (this.#files.size > 0) this.#update();
+  }
+
+  toggle(uri: vscode.Uri): void {
+    this.set(uri, !this.#files.has(String(uri)));
+  }
+
+  set(uri: vscode.Uri, isOn: boolean): void {
+    if (isOn === this.#files.has(String(uri))) return;
+    this.#files[isOn ? 'add' : 'delete'](String(uri));
+    void this.#app().extension.workspaceState.update(SAVED_FILES, [...this.#files]);
     this.#update();
   }
 
@@ -36,15 +51,15 @@ export class FileNotes implements vscode.Disposable {
   }
 
   #update(): void {
-    for (const document of this.#documents) if (document.isClosed) this.#documents.delete(document);
-    void vscode.commands.executeCommand('setContext', 'kubelab.explainedPaths', menuPaths([...this.#documents]));
-    if (this.#documents.size === 0) return this.dispose();
+    const files = [...this.#files].map((file) => ({ uri: vscode.Uri.parse(file) }));
+    void vscode.commands.executeCommand('setContext', 'kubelab.explainedPaths', menuPaths(files));
+    if (files.length === 0) return this.dispose();
     this.#active ??= this.#activate();
     void this.#refresh();
   }
 
   #activate(): { type: vscode.TextEditorDecorationType; subscriptions: vscode.Disposable } {
-    const { manifests, secrecy, warnings } = this.#app();
+    const { manifests, secrecy, warnings, lab } = this.#app();
     const refresh = (): void => void this.#refresh();
     return {
       type: vscode.window.createTextEditorDecorationType({
@@ -52,7 +67,10 @@ export class FileNotes implements vscode.Disposable {
       }),
       subscriptions: vscode.Disposable.from(
         manifests.onDidRead(refresh),
-        manifests.onDidClose(() => this.#update()),
+        // A change of the language also reports a closed document.
+        vscode.workspace.onDidCloseTextDocument(
+          ({ uri, isClosed }) => isClosed && !lab.isWindowClosing && this.set(uri, false),
+        ),
         // A note can name a line of another file.
         warnings.keepCurrent(refresh),
         secrecy.onChange(refresh),
@@ -82,7 +100,7 @@ export class FileNotes implements vscode.Disposable {
     const { reader, secrecy } = this.#app();
     const { document } = editor;
     const { version } = document;
-    const text = this.#documents.has(document) ? document.getText() : '';
+    const text = this.#files.has(String(document.uri)) ? document.getText() : '';
     const isRead = text !== '' && text.length <= maxCheckedCharacters && this.#active !== undefined;
     const notes = isRead ? await reader.call('notes', { file: document.uri.toString(), text }) : [];
     // After an edit, the next reading asks again.

@@ -10,7 +10,7 @@ import type {
 } from '../../lab-cluster/index.ts';
 import type { ManifestNames } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { JsonMap } from '../../lab-cluster/clients/kubectl/values.ts';
-import type { ExplainedField, LineNote } from '../../lab-cluster/manifests/fields/field-types.ts';
+import type { ExplainedField, FieldUse, LineNote } from '../../lab-cluster/manifests/fields/field-types.ts';
 import type { Completions } from '../../lab-cluster/manifests/validation/assist/completion.ts';
 import type { Definition } from '../../lab-cluster/manifests/validation/assist/definition.ts';
 import type { LineField } from '../../lab-cluster/manifests/validation/assist/field-of-line.ts';
@@ -23,7 +23,7 @@ import type {
   TextChange,
 } from '../../lab-cluster/manifests/validation/manifest-types.ts';
 import type { ReadingChange } from '../../lab-cluster/manifests/validation/reading-change.ts';
-import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
+import type { Diagram, PicturePart } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Preview } from '../../webview/protocol.ts';
 import type { ProjectFacts } from '../project/project-settings.ts';
 import type { SearchMethods, SourceMethods } from '../sources/source-protocol.ts';
@@ -133,6 +133,17 @@ export interface ManifestMethods extends SearchMethods, SourceMethods, RefactorM
   help: { params: Position; result: Answer<FieldHelp | null> };
   /** Null unless the offset is on a field that has a sentence. */
   explainField: { params: Pick<Position, 'file' | 'text' | 'offset'>; result: ExplainedField | null };
+  /** The same for any offset on the field's line. */
+  explainLine: ManifestMethods['explainField'];
+  /** These two are about the manifest at the offset. Lines count from 1. */
+  usedLines: {
+    params: Pick<Position, 'file' | 'text' | 'offset'> & { readonly use: FieldUse };
+    result: readonly number[];
+  };
+  shownLines: {
+    params: Pick<Position, 'file' | 'text' | 'offset'> & { readonly part: PicturePart };
+    result: readonly number[];
+  };
   notes: { params: Pick<Position, 'file' | 'text'>; result: readonly LineNote[] };
   complete: { params: Position; result: Answer<Completions> };
   definitions: { params: Position; result: Answer<readonly Definition[]> };

@@ -136,9 +136,14 @@ function previewHandlers(
   };
 }
 
-function explainHandlers(texts: ExplainedTexts): Pick<Handlers, 'explainField' | 'notes'> {
+function explainHandlers(
+  texts: ExplainedTexts,
+): Pick<Handlers, 'explainField' | 'explainLine' | 'usedLines' | 'shownLines' | 'notes'> {
   return {
     notes: ({ file, text }) => texts.of(file, text).notesOf(file),
+    explainLine: ({ file, text, offset }) => texts.of(file, text).fieldAt(file, offset) ?? null,
+    usedLines: ({ file, text, offset, use }) => texts.of(file, text).linesUsed(file, offset, use),
+    shownLines: ({ file, text, offset, part }) => texts.of(file, text).linesShownBy(file, offset, part),
     explainField({ file, text, offset }) {
       const field = texts.of(file, text).fieldAt(file, offset);
       return field !== undefined && field.start <= offset && offset <= field.end ? field : null;

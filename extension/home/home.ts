@@ -88,13 +88,14 @@ export class Home implements vscode.Disposable {
   /** Fires when Home changes to one of its own pages. */
   readonly onRoute = this.#routes.event;
 
-  /** Opens a pasted manifest in a new, unsaved editor, and draws it. The web app replaces this with its own way. */
+  /** Opens a pasted manifest in a new, unsaved editor, and draws and explains it. The web app replaces this with its own way. */
   openManifest = (content: string): unknown =>
     this.#openPlayground(async () => {
       const document = await vscode.workspace.openTextDocument({ language: 'yaml', content });
       const viewColumn = await this.#parts.services.columns.forFiles();
       await vscode.window.showTextDocument(document, { viewColumn, preview: false });
       await vscode.commands.executeCommand('kubelab.previewApplication', document.uri);
+      await vscode.commands.executeCommand('kubelab.explainFile', document.uri);
     });
 
   /** Shows a page of Home, a step, an example, the playground or the manual. An example returns to `cameFrom`. */

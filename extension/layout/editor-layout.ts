@@ -101,7 +101,7 @@ export class EditorLayout implements Layout {
         return scene.page.reveal(vscode.ViewColumn.One);
       const contents = await this.#contentsOf(scene);
       const { file, kind } = contents;
-      const isNewKind = kind !== this.#contents?.kind;
+      const isNewKind = kind !== this.#contents?.kind || contents.isFileWide !== this.#contents.isFileWide;
       await this.#saveUserLayout(scene.place === 'tour' ? file : undefined);
       await unmaximise(this.#state);
       await this.#pictureRoom.splitColumns();
@@ -308,7 +308,8 @@ export class EditorLayout implements Layout {
       };
     }
     const file = String(await scene.sample());
-    if (!scene.hasTools) return { kind: 'tour', file, terminal: 'none' };
+    if (scene.needs !== 'tools')
+      return { kind: 'tour', file, terminal: 'none', isFileWide: scene.needs === 'wide-file' };
     await vscode.workspace.fs.createDirectory(this.#tourFolder);
     return { kind: 'lesson', file, terminal };
   }
@@ -339,7 +340,7 @@ export class EditorLayout implements Layout {
 
   /** Closes the panel, and then side bars until the scene fits. */
   async #makeRoom(contents: Contents, scene: Scene): Promise<{ readonly area: Area; readonly needsGrid: boolean }> {
-    const hasTree = scene.place === 'tour' && scene.hasTools;
+    const hasTree = scene.place === 'tour' && scene.needs === 'tools';
     if (hasTree) await vscode.commands.executeCommand('kubelab.explorer.focus');
     const before = await measureArea();
     // A panel that the learner has opened during a lesson stays for the next one.

@@ -14,8 +14,8 @@ export interface TourScene {
   readonly page: GuidingPage;
   /** Returns the sample's file. The web app must open its playground before it can. */
   readonly sample: () => Promise<vscode.Uri>;
-  /** The step about kubectl also needs the tree and a terminal. */
-  readonly hasTools: boolean;
+  /** The step about kubectl also needs the tree and a terminal, and the step with the notes a wide editor. */
+  readonly needs?: 'tools' | 'wide-file' | undefined;
 }
 
 /** A drill, an example and a milestone are lessons too. */

@@ -17,6 +17,8 @@ export interface Contents {
   readonly kind: LayoutKind | 'tour' | 'exam';
   readonly file: string | undefined;
   readonly terminal: 'none' | TerminalSize;
+  /** The sample of the tour shows a note after each line. */
+  readonly isFileWide?: boolean;
 }
 
 export type TerminalSize = 'folded' | 'low' | 'full';
@@ -34,6 +36,8 @@ const DRILL_COLUMNS_PX = standardPx.lesson + 688;
 const TERMINAL_PX = { folded: 74, low: 110 };
 /** A whole row of CodeLenses fits into `wanted`. */
 const SAMPLE_PX = { least: 340, wanted: 480 };
+/** `file` has room for the longest note of the sample, and `picture` is the least that remains beside it. */
+const WIDE_SAMPLE_PX = { file: 1100, picture: 420, guideHeight: 240 };
 /** A milestone's editor fits 64 characters of VS Code's default font, and the picture gets what is left. */
 const MILESTONE_PX = { editor: 630, picture: 300 };
 /** The terminal of an exam gets about 110 columns before the page grows or a side bar stays. */
@@ -73,7 +77,7 @@ export function sceneGrid(contents: Contents, area: Area, hasFile = hasFileColum
   if (kind === 'exam') return { orientation: 0, groups: examColumns(area) };
   return {
     orientation: 0,
-    groups: kind === 'tour' ? tourColumns(area) : lessonColumns({ ...contents, kind }, area, hasFile),
+    groups: kind === 'tour' ? tourColumns(contents, area) : lessonColumns({ ...contents, kind }, area, hasFile),
   };
 }
 
@@ -141,8 +145,14 @@ function lessonColumns(
   return [page, { size: restPx, groups: [{ size: heightPx - terminalPx, ...beside }, { size: terminalPx }] }];
 }
 
-/** In a narrow window, the guide stands above the file. */
-function tourColumns({ widthPx }: Area): readonly GridPart[] {
+/** In a narrow window, and for a wide file, the guide stands above the file. */
+function tourColumns({ isFileWide }: Contents, { widthPx, heightPx }: Area): readonly GridPart[] {
+  if (isFileWide === true) {
+    const picturePx = Math.round(Math.max(WIDE_SAMPLE_PX.picture, widthPx - WIDE_SAMPLE_PX.file));
+    const guidePx = Math.round(Math.min(WIDE_SAMPLE_PX.guideHeight, heightPx / 2));
+    const stack = [{ size: guidePx }, { size: heightPx - guidePx }];
+    return [{ size: Math.max(SAMPLE_PX.least, widthPx - picturePx), groups: stack }, { size: picturePx }];
+  }
   if (widthPx < TWO_COLUMNS_PX + SAMPLE_PX.least)
     return [{ size: 0.45, groups: [{ size: 0.5 }, { size: 0.5 }] }, { size: 0.55 }];
   const filePx = Math.min(SAMPLE_PX.wanted, widthPx - TWO_COLUMNS_PX);

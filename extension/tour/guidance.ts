@@ -5,6 +5,7 @@ import type { StepId } from '../window/walkthrough.ts';
 /** The labels of the buttons. */
 export const OPERATIONS = {
   apply: 'Apply the Sample',
+  explainLine: 'Explain a Line for Me',
   replay: 'Play the Replay',
   openPage: 'Open the Page',
   makeTypo: 'Make a Typo',
@@ -48,6 +49,7 @@ export function guidanceOf(step: StepId, facts: TourFacts): Guidance {
   const { pods } = facts;
   if (step === 'open') return COURSE;
   if (step === 'typo') return typo(facts);
+  if (step === 'read') return read(facts);
   if (facts.isPaused) return { text: ['The cluster is paused, so nothing in it can change.'], operation: 'resume' };
   if (pods === undefined)
     return step === 'sample' ? FIRST : { text: ['This step needs the sample in the cluster.'], operation: 'apply' };
@@ -88,11 +90,29 @@ function sample(facts: RunningFacts): Guidance {
   };
 }
 
+function read({ operations }: TourFacts): Guidance {
+  if (!operations.has('explainLine'))
+    return {
+      text: [
+        'The grey notes say what each line does. They aren’t part of the file.',
+        'Click a line to learn more, for example `replicas: 3`.',
+      ],
+      operation: 'explainLine',
+    };
+  return {
+    text: [
+      'The picture lights up what the line is about, and the card below it says which part of Kubernetes acts on it. Try a few more lines.',
+      'In your own files, **Explain This File** at the top of the editor turns the notes on.',
+    ],
+    isDone: true,
+  };
+}
+
 function replay({ operations }: TourFacts): Guidance {
   return {
     text: [
       'These are the parts of Kubernetes that started your pods. You don’t need to learn their names yet.',
-      'Play the replay to follow your manifest through them. **Explain** tells you why each step happened.',
+      'Play the replay to follow your manifest through them. Each step marks the lines that it used, and **Explain** tells you why it happened.',
     ],
     operation: 'replay',
     isDone: operations.has('replay'),

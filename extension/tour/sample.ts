@@ -98,6 +98,16 @@ export class Sample {
     await this.save();
   }
 
+  /** Puts the cursor on that line, as the user would. */
+  async explainReplicas(): Promise<void> {
+    const editor = await this.show();
+    const { document } = editor;
+    const position = document.positionAt(REPLICAS.exec(document.getText())?.index ?? 0);
+    editor.selection = new vscode.Selection(position, position);
+    editor.revealRange(editor.selection);
+    this.#app.selection.explainAt(document, position);
+  }
+
   changeReplicas(): Promise<void> {
     return this.replace(REPLICAS, this.facts.pods?.wanted === 5 ? '3' : '5');
   }

@@ -17,7 +17,10 @@ test('the main buttons lead to the course, beside the manifest and the picture',
       await button.click();
     }
   };
-  await press('Apply the Sample', 'Next Step', 'Play the Replay', 'Next Step', 'Open the Page');
+  await press('Apply the Sample', 'Next Step', 'Explain a Line for Me');
+  await tab.cluster.getByText('keeps 3 pods running').first().waitFor();
+  await tab.editor.getByText('Keep 3 pods running.').waitFor();
+  await press('Next Step', 'Play the Replay', 'Next Step', 'Open the Page');
   await page.frameLocator('iframe[data-view="kubelab.app"]').getByRole('button', { name: 'answered by web' }).waitFor();
   await press('Next Step', 'Make a Typo', 'Show the Quick Fix');
   await page.getByRole('option', { name: 'replicas' }).first().click();
@@ -28,7 +31,7 @@ test('the main buttons lead to the course, beside the manifest and the picture',
   await press('Next Step', 'Run kubectl get pods');
   await page.locator('.xterm-rows').getByText('Running').first().waitFor();
   await press('Next Step', 'Switch a Node Off', 'Jump Six Minutes Ahead', 'Switch the Node On', 'Next Step');
-  await guide.getByText('Step 9 of 9').waitFor();
+  await guide.getByText('Step 10 of 10').waitFor();
   const frame = await (await guide.owner().elementHandle())?.contentFrame();
   expect(frame && (await axeFindings(frame))).toEqual([]);
   await page.reload();

@@ -32,6 +32,7 @@ test('each step is done only after its buttons, without a question, and the last
     await user.runs('getStarted');
     const buttons = [
       ['Apply the Sample'],
+      ['Explain a Line for Me'],
       ['Play the Replay'],
       ['Open the Page'],
       ['Make a Typo', 'Show the Quick Fix'],
@@ -49,6 +50,8 @@ test('each step is done only after its buttons, without a question, and the last
       }
       expect(pageOf(user)).toMatchObject({ current: step, isDone: true });
       await sends(user, { type: 'go', step: step + 1 });
+      const notes = user.window.tabs.visibleEditors.flatMap((editor) => [...editor.notes.values()].flat());
+      expect(notes.length > 0).toBe(tourSteps[step + 1]?.id === 'read');
       const tools = tourSteps[step + 1]?.id === 'kubectl' ? ['Kubelab'] : [];
       expect(inFront(user)).toEqual(['Get Started', 'first-app.yaml', 'Cluster view', ...tools]);
     }

@@ -10,6 +10,7 @@ import { entranceItems } from '../commands/traffic/entrance-target.ts';
 import { firstSample } from '../commands/help/open-sample.ts';
 import { showQuickFix } from './show-quick-fix.ts';
 import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
+import type { TourScene } from '../layout/layout.ts';
 import { PagePanel } from '../lessons/page-panel.ts';
 import { prepareApply } from '../project/stand-in-offers.ts';
 import { tourPageType } from '../window/registry.ts';
@@ -33,6 +34,8 @@ const NAME = 'Get Started';
 const RECOVERY_MS = 385_000;
 /** Until a node has booted, and its own pods are ready. */
 const BOOT_MS = 30_000;
+
+const NEEDS: Readonly<Partial<Record<StepId, TourScene['needs']>>> = { read: 'wide-file', kubectl: 'tools' };
 
 const tours = new WeakMap<App, Tour>();
 
@@ -132,6 +135,12 @@ class Tour {
       appliedFiles.onChange(update),
       lab.onState(update),
       store.onChange(() => void this.#forgetEndedFault()),
+      vscode.window.onDidChangeTextEditorSelection(({ textEditor, kind }) => {
+        const { Keyboard, Mouse } = vscode.TextEditorSelectionChangeKind;
+        if (String(textEditor.document.uri) !== String(sample.uri) || (kind !== Keyboard && kind !== Mouse)) return;
+        this.#operations.add('explainLine');
+        update();
+      }),
       terminals.onLine(({ line, exitCode }) => {
         if (exitCode === 0 && /^\s*(?:kubectl|k)\s/.test(line)) this.#operations.add('listPods');
         update();
@@ -173,6 +182,8 @@ class Tour {
         return sample.apply().then(() => skipFirstWait(this.#app));
       case 'applyEdit':
         return sample.apply();
+      case 'explainLine':
+        return sample.explainReplicas();
       case 'replay':
         return clusterView.replayNewestAction(firstSample);
       case 'openPage':
@@ -244,7 +255,7 @@ class Tour {
     const [earlier, step] = [this.#progress.step, tourSteps[index]?.id];
     if (step === undefined || step === earlier) return;
     await this.#begin(step);
-    await ([earlier, step].includes('kubectl') ? this.#arrange() : this.#sample?.show());
+    await (NEEDS[earlier] !== NEEDS[step] ? this.#arrange() : this.#sample?.show());
     this.#showPicture();
   }
 
@@ -260,17 +271,19 @@ class Tour {
     const sample = async (): Promise<vscode.Uri> => (this.#sample ?? this.#follow(await Sample.create(app))).uri;
     // The application's page has a group that the tour's layout lacks.
     if (this.#panel.isOpen) closeAppPage(app);
-    await app.layout().show({ place: 'tour', page: this.#panel, sample, hasTools: this.#progress.step === 'kubectl' });
+    await app.layout().show({ place: 'tour', page: this.#panel, sample, needs: NEEDS[this.#progress.step] });
+    if (this.#sample !== undefined && this.#progress.step === 'read') app.notes.set(this.#sample.uri, true);
   }
 
   #showPicture(): void {
     this.#app.clusterView.showTab(['replay', 'failure'].includes(this.#progress.step) ? 'Architecture' : 'Application');
   }
 
-  /** A step that the user leaves halfway must not leave its typo or its fault behind. */
+  /** A step that the user leaves halfway must not leave its notes, its typo or its fault behind. */
   async #cleanUp(): Promise<void> {
     const { step } = this.#progress;
     if (step === 'request') closeAppPage(this.#app);
+    if (step === 'read' && this.#sample !== undefined) this.#app.notes.set(this.#sample.uri, false);
     if (step === 'typo') await this.#sample?.replace(/replcas(?=:)/, 'replicas');
     await this.#sample?.save();
     await this.#switchOn();

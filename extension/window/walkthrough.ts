@@ -20,6 +20,12 @@ export const tourSteps = [
     text: 'Run three web servers. A guide opens beside the sample and its cluster.',
   },
   {
+    id: 'read',
+    title: 'Read the manifest',
+    picture: 'sample',
+    text: 'See what each line means, and which part of Kubernetes acts on it.',
+  },
+  {
     id: 'replay',
     title: 'Watch what happened',
     picture: 'replay',

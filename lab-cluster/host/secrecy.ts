@@ -40,6 +40,8 @@ const RULES: { readonly [M in LabMethod]: Rule<LabMethods[M]['result']> } = {
   trafficFilm: REFUSED,
   filmedRequest: REFUSED,
   shownRequest: REFUSED,
+  stepOfField: REFUSED,
+  usedFields: REFUSED,
 
   // These answer with the symptoms.
   actions: withheld<LabMethods['actions']['result']>(() => []),

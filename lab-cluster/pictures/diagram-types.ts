@@ -68,6 +68,12 @@ export interface Card {
  */
 export type CardRole = 'outside' | 'route' | 'service' | 'workload' | 'data' | 'custom';
 
+/**
+ * The part of an object's card that shows a field of its manifest. `line` leads to the objects of the field's partners.
+ * `tag` is the tag that an autoscaler, a budget or a policy puts on a workload. `card` is all of it.
+ */
+export type PicturePart = 'card' | 'name' | 'pods' | 'images' | 'labels' | 'ports' | 'facts' | 'line' | 'tag' | 'none';
+
 /** Both pictures draw the pods of a workload with it. */
 export interface Look {
   readonly colour: 1 | 2 | 3 | 4 | 5 | 6;

@@ -165,7 +165,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     packages: ['node:*'],
   },
   'lab-cluster/manifests/fields': {
-    ours: lab('base', 'api', 'manifests/application', 'manifests/validation', 'clients/kubectl'),
+    ours: lab('base', 'api', 'manifests/application', 'manifests/validation', 'pictures', 'clients/kubectl'),
     packages: ['yaml'],
   },
   'lab-cluster/manifests/project': {
@@ -371,6 +371,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'webview/protocol.ts',
       'webview/secrecy-table.ts',
       'webview/extension-api.ts',
+      'webview/line-protocol.ts',
       'webview/lesson/protocol.ts',
       'webview/tour/protocol.ts',
       'webview/exam/protocol.ts',

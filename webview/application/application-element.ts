@@ -5,6 +5,7 @@ import { customElement, property, query } from 'lit/decorators.js';
 import { describeDiagram } from '../../lab-cluster/pictures/describe.ts';
 import type { Box } from '../../lab-cluster/pictures/layout-types.ts';
 import { FOOT_HEIGHT } from '../../lab-cluster/pictures/legend/assumed-foot.ts';
+import { partAtPoint } from '../../lab-cluster/pictures/paint/lit-fields.ts';
 import type { Part, Scene } from '../../lab-cluster/pictures/paint/scene.ts';
 import { reducedMotion, ViewElement } from '../elements/view-element.ts';
 import type { Conductor } from '../store/conductor.ts';
@@ -147,7 +148,7 @@ export class ApplicationElement extends ViewElement {
   readonly #click = (event: MouseEvent): void => {
     const data = (event.target as Element).closest<SVGElement>('[data-object],[data-problem],[data-fold]')?.dataset;
     const isOwn = data === undefined || (data['problem'] ?? data['fold']) !== undefined;
-    if (!isOwn) return;
+    if (!isOwn) return this.#pickField(event, data['object']);
     const part = this.#layer.partAt(event.target);
     const problem = data?.['problem'] ?? part?.problem;
     if (data?.['fold'] !== undefined) this.#fold(data['fold']);
@@ -155,6 +156,18 @@ export class ApplicationElement extends ViewElement {
     else return;
     event.stopPropagation();
   };
+
+  /** A click on a label, an image or a port marks that line of the manifest. */
+  #pickField(event: MouseEvent, object: string | undefined): void {
+    const card = this.#layer.partAt(event.target);
+    const toLayout = (this.#root as SVGSVGElement | undefined)?.getScreenCTM?.()?.inverse();
+    if (object === undefined || card === undefined || toLayout === undefined) return;
+    const part = partAtPoint(card, new DOMPoint(event.clientX, event.clientY).matrixTransform(toLayout));
+    if (part === undefined) return;
+    event.stopPropagation();
+    this.conductor.replays.endIntroduction();
+    this.conductor.pickObject(object, part);
+  }
 
   #show(note: string): void {
     const index = this.#drawing?.troubles.findIndex((trouble) => trouble.note === note) ?? -1;

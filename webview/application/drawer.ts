@@ -8,12 +8,14 @@ import { cardOf, shownApplication } from '../store/application.ts';
 import { currentProblem, type Trouble, troublesOf } from '../store/current-problem.ts';
 import { foldedNamespaces } from '../store/drawing-choices.ts';
 import { keepEqual, memo } from '../store/memo.ts';
+import { shownPart } from '../store/secrecy.ts';
 import { shownReport } from '../store/shown-result.ts';
 import { currentStep, selectedName } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { type Arrangement, Arranger } from './arranger.ts';
 import type { Drawing } from './drawing.ts';
 import { hiddenOf } from './hidden.ts';
+import { litFieldsOf } from './lit-line.ts';
 import { Overview } from './overview.ts';
 import { previewOf } from '../store/levels.ts';
 
@@ -33,6 +35,7 @@ class Drawer {
   #source = '';
   readonly #keepTroubles = keepEqual<readonly Trouble[]>();
   readonly #hidden = memo(hiddenOf);
+  readonly #lit = memo(litFieldsOf);
   readonly #painted = memo(painted);
   readonly #overview = new Overview();
 
@@ -61,16 +64,17 @@ class Drawer {
     const selected =
       subject.kind === 'preview' ? subject.selected : selectedName(state) || objectOfStep(state, diagram);
     const outlined = selected || (subject.kind === 'cluster-now' ? state.underCursor : '');
-    const marks = [outlined, current?.note, choices.filter.trim()] as const;
+    const lit = this.#lit(shownPart(state, 'explanations', subject.kind === 'line' ? subject.line : undefined));
+    const marks = [outlined, current?.note, choices.filter.trim(), lit] as const;
     const picture = this.#painted(arrangement, application?.traffic, choices.zoom, ...marks);
-    const boxes = subjectBoxes(picture, { selected, current });
+    const boxes = subjectBoxes(picture, { selected: lit?.[0]?.object ?? selected, current });
     return {
       ...picture,
       isEmpty: arrangement.layout.cards.every(({ key }) => key === 'outside'),
       hidden: this.#hidden(diagram, arrangement.layout, choices, troubles),
       troubles,
       subject: {
-        key: JSON.stringify([arrangement.version, choices.zoom, selected, current, boxes.length]),
+        key: JSON.stringify([arrangement.version, choices.zoom, selected, lit?.[0]?.object, current, boxes.length]),
         boxes,
       },
     };
@@ -82,14 +86,14 @@ function objectOfStep(state: ViewState, diagram: Diagram): string {
   return currentStep(state)?.objects.find((object) => cardOf(diagram, object) !== undefined) ?? '';
 }
 
-type Marks = readonly [selected: string, currentProblem: string | undefined, filter: string];
+type Marks = readonly [selected: string, currentProblem: string | undefined, filter: string, lit: Scene['lit']];
 
 function painted(arrangement: Arrangement, traffic: Traffic | undefined, zoom: number, ...marks: Marks) {
   const { diagram, wish, layout } = arrangement;
-  const [selected, currentProblem, filter] = marks;
+  const [selected, currentProblem, filter, lit] = marks;
   const scale = layout.scale * zoom;
   const room = { x: 0, y: 0, width: wish.width / scale, height: wish.height / scale };
-  const scene: Scene = { diagram, layout, measure: wish.measure, traffic, selected, currentProblem, filter, room };
+  const scene: Scene = { diagram, layout, measure: wish.measure, traffic, selected, currentProblem, filter, lit, room };
   const parts = paint(scene);
   const used = boundsOf(parts.filter(({ role }) => role !== 'decoration').map(({ box }) => box));
   // Empty paper and a shadow at the edge must not make a picture scroll that fits.

@@ -55,7 +55,7 @@ export class CardElement extends ViewElement {
       data-number=${'step' in sign ? sign.step : nothing}>
       <div class="card-head"><span class="card-sign">${signOf(sign)}</span>
         <p class="card-sentence">${heading ? html`<span class="card-heading">${marked(heading)} </span>` : nothing}${marked(sentence)}${caveat ? html` <span class="card-caveat">${caveat}</span>` : nothing}</p></div>
-      ${cardEvidence(evidence, source)}${this.#foot()}
+      ${cardEvidence(evidence, { source, accept: this.conductor.accept })}${this.#foot()}
       <div class="card-buttons">${offers[0] && this.#mainButton(offers[0])}${this.#explainButton()}</div>
     </section>`;
   }

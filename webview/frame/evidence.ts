@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { EvidenceRow, Phrase } from '../../lab-cluster/pictures/flow-types.ts';
 import { shortNamesIn } from '../elements/short-name.ts';
-import type { CardEvidence, Cell } from '../store/caption.ts';
+import type { CardEvidence, Cell, Linked, Offer } from '../store/caption.ts';
 import { ADVICE } from '../store/facts.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
@@ -11,6 +11,13 @@ import styles from './evidence.css' with { type: 'text' };
 export interface RankedRow extends Cell {
   /** 1 for the most important row. */
   readonly rank: number;
+}
+
+interface Surroundings {
+  /** Where the evidence is written. */
+  readonly source: string | Linked | undefined;
+  /** Follows a link. */
+  readonly accept: (offer: Offer) => void;
 }
 
 type Table = Extract<CardEvidence, { readonly rows: unknown }>;
@@ -56,30 +63,37 @@ function named(column: string | undefined, value: Phrase, mark: Cell['mark']): P
 
 export function evidenceBlock(
   rows: readonly RankedRow[],
-  source?: string,
+  { source, accept }: Surroundings,
   more: readonly TemplateResult[] = [],
 ): TemplateResult | typeof nothing {
   if (rows.length === 0) return nothing;
-  const place = source === undefined ? nothing : html`<span class="evidence-source">${source}</span>`;
+  const place =
+    source === undefined ? nothing : html`<span class="evidence-source">${withLinks([source].flat(), accept)}</span>`;
   const isStacked = source !== undefined && more.length > 0;
   const side = isStacked ? html`<div class="evidence-side">${place}${more}</div>` : [more, place];
-  return html`<div class="evidence"><dl>${rows.map(row)}</dl>${side}</div>`;
+  return html`<div class="evidence"><dl>${rows.map((each) => row(each, accept))}</dl>${side}</div>`;
 }
 
 /** The card shows two rows, or one if it lacks room. Its style sheet chooses the count that fits. */
-export function cardEvidence(evidence: CardEvidence | undefined, source?: string): TemplateResult | typeof nothing {
+export function cardEvidence(
+  evidence: CardEvidence | undefined,
+  around: Surroundings,
+): TemplateResult | typeof nothing {
   const rows = rowsOf(evidence);
   const more = [1, 2]
     .filter((shown) => rows.length > shown)
     .map((shown) => html`<span class="evidence-more" data-after=${shown}>and ${rows.length - shown} more</span>`);
   return evidenceBlock(
     rows.filter(({ rank }) => rank <= 2),
-    source,
+    around,
     more,
   );
 }
 
-function row({ title, value, count, mark, time, highlight, rank }: RankedRow): TemplateResult {
+function row(
+  { title, value, linked = [], count, mark, time, highlight, rank }: RankedRow,
+  accept: Surroundings['accept'],
+): TemplateResult {
   // A screen reader would read the card again every second.
   const clock =
     time && html`<span class="number ${time.isDue ? 'due' : 'quiet'}" role="timer" aria-live="off">${time.text}</span>`;
@@ -87,7 +101,22 @@ function row({ title, value, count, mark, time, highlight, rank }: RankedRow): T
   const amount = count === undefined ? nothing : html`<b>${count}</b> `;
   return html`<div class="evidence-row ${title === '' ? 'untitled' : ''}" data-rank=${rank}>
     <dt>${markSign(mark)}${shortNamesIn(title) || html`<span class="screen-reader">Note</span>`}</dt>
-    <dd>${clock}${clock && value.length > 0 ? ' · ' : ''}${amount}${phrase(value)}${marked}</dd></div>`;
+    <dd>${clock}${clock && value.length > 0 ? ' · ' : ''}${amount}${phrase(value)}${withLinks(linked, accept)}${marked}</dd></div>`;
+}
+
+function withLinks(pieces: Linked, accept: Surroundings['accept']): unknown {
+  return pieces.map((piece) =>
+    typeof piece === 'string'
+      ? piece
+      : html`<a class="evidence-link" href="#" title=${piece.tooltip ?? nothing} @click=${(event: Event) => follow(event, piece, accept)}>${piece.label}</a>`,
+  );
+}
+
+/** VS Code would open the address of a link whose click reaches the page. */
+function follow(event: Event, offer: Offer, accept: Surroundings['accept']): void {
+  event.preventDefault();
+  event.stopPropagation();
+  accept(offer);
 }
 
 function markSign(mark: Cell['mark']) {

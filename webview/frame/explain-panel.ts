@@ -35,7 +35,7 @@ export class ExplainPanel extends ViewElement {
         <button class="bar-button" aria-label="Close the explanation" title="Close (Esc)" @click=${conductor.toggleExplain}>${icon('close', 'size-14')}</button></div>
       <div class="inspector explanation" tabindex="0" role="group" aria-label=${content.title} @scroll=${this.#keepScroll}>
         <div>${sentences}</div>
-        <div class="rest-of-card">${evidenceBlock(rowsOf(evidence), source)}${note ? html`<p class="muted note">${phrase([note])}</p>` : nothing}</div>
+        <div class="rest-of-card">${evidenceBlock(rowsOf(evidence), { source, accept: conductor.accept })}${note ? html`<p class="muted note">${phrase([note])}</p>` : nothing}</div>
         <div>${raw}${page}</div>
       </div></section>`;
   }

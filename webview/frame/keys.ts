@@ -51,7 +51,7 @@ function escapeOf(
   conductor: Conductor,
 ): (() => void) | undefined {
   if (view.isExplained && explanation !== undefined) return conductor.toggleExplain;
-  if (story.isSelection) return conductor.clear;
+  if (story.isSelection || view.subject.kind === 'line') return conductor.clear;
   return trail.at(-1)?.leave ?? (transport && conductor.clear);
 }
 

@@ -3,7 +3,7 @@ import type { AnswerLink } from '../../lab-cluster/base/text/answer-links.ts';
 import type { hexagonSvg } from '../../lab-cluster/pictures/legend/shapes.ts';
 import type { ObjectState } from '../../lab-cluster/pictures/legend/states.ts';
 import type { Icon } from '../../lab-cluster/pictures/paint/icons.ts';
-import type { CardEvidence, Offer } from '../store/caption.ts';
+import type { CardEvidence, Linked, Offer } from '../store/caption.ts';
 import type { IconName } from '../theme/icons.ts';
 
 export interface Story {
@@ -18,7 +18,7 @@ export interface Story {
   /** The card shows its two most important rows, and Explain has the rest. */
   readonly evidence?: CardEvidence | undefined;
   /** Where the evidence is written: `shop.yaml, line 61`. */
-  readonly source?: string | undefined;
+  readonly source?: string | Linked | undefined;
   readonly note?: string | undefined;
   /** From 0 to 1, while something runs. */
   readonly progress?: number | undefined;

@@ -63,6 +63,8 @@ export function explanationOf(
 /** The heading of Explain. Undefined without a selection. */
 export function selectionTitle({ subject }: ViewState): string | undefined {
   if (subject.kind === 'object') return `About ${nameOf(subject.object)}`;
+  if (subject.kind === 'line')
+    return subject.line.object === '' ? 'About this line' : `About ${nameOf(subject.line.object)}`;
   if (subject.kind === 'component') return `About ${placeOf(subject.component).title}`;
   return subject.kind === 'cause' ? 'Why this happened' : undefined;
 }

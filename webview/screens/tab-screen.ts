@@ -27,6 +27,7 @@ import { shownFile, shownTab } from '../store/tabs.ts';
 import { isPast, nowOf } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { insideOffer, storyOf } from '../stories/caption-story.ts';
+import { lineLinks } from '../stories/line-links.ts';
 import { faultyFieldOf } from '../stories/step-field.ts';
 import { addStyles } from '../theme/styles.ts';
 import {
@@ -50,7 +51,7 @@ export function tabScreen(context: ScreenContext, themeVersion: number): Screen 
   const { view, conductor } = context;
   const hasSequence = shownTab(view) === 'cluster' && shownFile(view) === undefined;
   const sequence = hasSequence ? sequenceLevel(context) : undefined;
-  const story = withFaultyField(context, subjectStory(view));
+  const story = withFaultyField(context, withStepLines(view, subjectStory(view)));
   const replay = replayCrumbs(context);
   const opener =
     shownReport(view) !== undefined ? nothing : html`<kl-open .conductor=${conductor} .view=${view}></kl-open>`;
@@ -145,9 +146,16 @@ function subjectStory(view: ViewState): Story {
   const story = storyOf(captionOf(view), inside[0]);
   return {
     ...story,
-    isSelection: selectionOf(view) !== undefined,
+    isSelection: selectionOf(view) !== undefined && view.subject.kind !== 'line',
     offers: [...story.offers, ...(inside[1] ? [inside[1]] : [])],
   };
+}
+
+/** The editor marks all lines that a step has used, and the card links to the first few. */
+function withStepLines(view: ViewState, story: Story): Story {
+  const { span, lines = [] } = view.stepLines ?? {};
+  if (story.isSelection || span !== currentStep(view)?.span) return story;
+  return lines.length === 0 ? story : { ...story, source: lineLinks(lines) };
 }
 
 /**

@@ -55,9 +55,14 @@ export type CardEvidence = Exclude<Evidence, { readonly cells: unknown }> | { re
 export interface Cell extends EvidenceCell {
   /** Precedes the value: `0:18 ago`, `in 0:32`. */
   readonly time?: { readonly text: string; readonly isDue: boolean };
+  /** Follows the value. */
+  readonly linked?: Linked;
   /** Follows the value. `wrong` and `right` are for two values that should be equal. */
   readonly highlight?: { readonly text: string; readonly tone: 'wrong' | 'right' | 'plain' };
 }
+
+/** Text with links in it. */
+export type Linked = readonly (string | Offer)[];
 
 export type Offer = Operation & { readonly label: string; readonly tooltip?: string; readonly icon?: IconName };
 

@@ -374,6 +374,7 @@ describe('messages of the extension', () => {
     await view.receive({ type: 'select', object: WEB, explanation, isExplained: true });
     expect(view.state.isExplained).toBe(true);
     expect([selectedName(view.state), view.state.explanation]).toEqual([WEB, explanation]);
+    expect(view.sent()).toMatchObject([{ type: 'noteStep' }]);
     view.conductor.openYaml(WEB);
     expect(view.sent()).toEqual([{ type: 'openYaml', object: WEB, timeUs: origin + 26_000 }]);
     expect(await after(view, view.conductor.clear, view.conductor.clear)).toEqual(['step 2', 'cluster-now']);

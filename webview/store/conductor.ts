@@ -1,7 +1,7 @@
 // What the user can do in the view. Each action either changes the state, or goes to the part that owns it.
 import type { Analogy, Micros, PacketOrder, PastRequest, SpanId } from '../../lab-cluster/index.ts';
 import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
-import type { Problem as Note } from '../../lab-cluster/pictures/diagram-types.ts';
+import type { PicturePart, Problem as Note } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
 import type { FaultWish, ObjectCommand, ResultAction, Tab } from '../protocol.ts';
 import type { Selection } from '../subjects/registry.ts';
@@ -113,11 +113,11 @@ export class Conductor implements UserActions {
   };
 
   /** The user selected it in a picture, so the tree and the editor follow. */
-  readonly pickObject = (object: string): void => {
+  readonly pickObject = (object: string, part?: PicturePart): void => {
     // Outside has a card, but is no object.
     if (object === 'outside') return;
     this.selectObject(object);
-    this.#host.extension.noteSelection({ object });
+    this.#host.extension.noteSelection({ object, ...(part && { part }) });
   };
 
   readonly goToStep = (step: number): void => this.replays.goToStep(step);
@@ -194,6 +194,10 @@ export class Conductor implements UserActions {
         return this.paths.showFailed(offer.object, offer.nearUs);
       case 'showTrace':
         return this.showTrace(offer.span);
+      case 'showStep':
+        return this.replays.showStep(offer.root, offer.step);
+      case 'showComponent':
+        return this.selectComponent(offer.component);
       case 'toggleOpening':
         return this.replays.toggleOpening();
       case 'replay':
@@ -233,6 +237,8 @@ export class Conductor implements UserActions {
         return this.repair(offer.repair);
       case 'showField':
         return this.#host.extension.showField({ place: offer.place, purpose: offer.purpose });
+      case 'showLine':
+        return this.#host.extension.showLine({ uri: offer.uri, number: offer.number });
       case 'remedy':
         return this.#host.extension.remedy({ remedy: offer.remedy });
       case 'addPart':

@@ -10,6 +10,7 @@ import type { BoxPainter } from './saved-picture.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
 import { rememberChanges } from './remember-changes.ts';
 import type { ScreenMemory } from './screen-memory.ts';
+import { currentStep } from './subject.ts';
 import type { ViewStore } from './view-store.ts';
 
 export interface ConnectedView {
@@ -23,7 +24,7 @@ export interface ConnectedView {
 export function connectView(store: ViewStore, editor: EditorApi, loadPainter: CodeLoader<BoxPainter>): ConnectedView {
   const host = createHostLink(editor);
   const conductor = new Conductor(store, host, loadPainter);
-  const navigator = new Navigator(store, conductor);
+  const navigator = new Navigator(store, conductor, host);
   const restorer = new PastRestorer(store, host);
   saveChanges(store, editor, () => restorer.awaited);
   rememberChanges(store, host);
@@ -70,7 +71,7 @@ export function connectView(store: ViewStore, editor: EditorApi, loadPainter: Co
   return { conductor, host, start, take };
 }
 
-/** Tells the extension when a replay begins or ends, and when the user has left the preview that it draws. */
+/** Tells the extension when a replay begins, moves on or ends, and when the user has left the preview that it draws. */
 function reportChanges(store: ViewStore, { extension }: HostLink): void {
   let last = store.state;
   store.subscribe(() => {
@@ -78,6 +79,9 @@ function reportChanges(store: ViewStore, { extension }: HostLink): void {
     const { state } = store;
     last = state;
     if (before.playing !== state.playing) extension.noteReplay({ isPlaying: state.playing });
+    const step = currentStep(state);
+    if (String(currentStep(before)?.spans) !== String(step?.spans))
+      extension.noteStep({ step: step && { span: step.span, spans: step.spans } });
     const hasLeftPreview = isOpen(before, 'preview') && !isOpen(state, 'preview');
     if (hasLeftPreview && state.hasPreviewInEditor) extension.closePreview();
   });

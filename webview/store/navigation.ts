@@ -4,6 +4,8 @@ import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts'
 import type { Navigation } from '../protocol.ts';
 import { isInPicture } from './application.ts';
 import type { Conductor } from './conductor.ts';
+import { CursorLines } from './cursor-lines.ts';
+import type { HostLink } from './host-link.ts';
 import { isOpen } from './levels.ts';
 import { boxFor } from './opened-box.ts';
 import { sceneOf } from './subject.ts';
@@ -16,8 +18,10 @@ type Message<Type extends Navigation['type']> = Extract<Navigation, { readonly t
 export class Navigator {
   readonly #store: ViewStore;
   readonly #conductor: Conductor;
+  readonly #lines: CursorLines;
 
-  constructor(store: ViewStore, conductor: Conductor) {
+  constructor(store: ViewStore, conductor: Conductor, host: HostLink) {
+    this.#lines = new CursorLines(store, host);
     this.#store = store;
     this.#conductor = conductor;
   }
@@ -59,6 +63,8 @@ export class Navigator {
         return this.#showObject(message);
       case 'highlight':
         return this.#highlight(message.object, message.isCursor === true);
+      case 'explainLine':
+        return this.#lines.explain(message.line);
       case 'askPicture':
         return conductor.savePicture();
     }
@@ -118,8 +124,8 @@ export class Navigator {
     // The user may still be editing the file of a trial, so only the tree leaves it.
     this.#store.dispatch(isCursor ? { do: 'underCursor', object } : { do: 'giveWay', to: 'pickedOutside' });
     const { state } = this.#store;
-    // A click into a file must not replace the caption, which may tell of a problem or of a client that waits.
-    if (isCursor && state.subject.kind === 'cluster-now') return;
+    // The card tells of the line, or goes on with a problem or a client that waits.
+    if (isCursor && ['cluster-now', 'line'].includes(state.subject.kind)) return;
     const { kind } = sceneOf(state.subject);
     const isAtRest = (kind === 'cluster-now' || kind === 'preview') && !isOpen(state, 'requests');
     if (isAtRest && isInPicture(state, object)) this.#conductor.selectObject(object);

@@ -17,6 +17,8 @@ export type ViewOperation =
   | { readonly do: 'showFailedRequest'; readonly object: string; readonly nearUs?: number }
   /** Opens the replay that has this span, at its step. */
   | { readonly do: 'showTrace'; readonly span: SpanId }
+  | { readonly do: 'showStep'; readonly root: SpanId; readonly step: number }
+  | { readonly do: 'showComponent'; readonly component: string }
   /** Folds or unfolds the routine first steps of the replay. */
   | { readonly do: 'toggleOpening' }
   | { readonly do: 'replay'; readonly root: SpanId }
@@ -43,6 +45,7 @@ export type EditorOperation =
     }
   | { readonly do: 'openManifest'; readonly repair: Repair }
   | { readonly do: 'showField'; readonly place: ManifestPlace; readonly purpose: 'look' | 'edit' }
+  | { readonly do: 'showLine'; readonly uri: string; readonly number: number }
   | { readonly do: 'remedy'; readonly remedy: Remedy }
   | { readonly do: 'addPart'; readonly part: BuildPart }
   | { readonly do: 'applyFault'; readonly wish: FaultWish }

@@ -81,14 +81,15 @@ export function liveScene({ subject }: ViewState): Scene {
   return scene.kind === 'cluster-now' ? scene : clusterNow;
 }
 
-/** A new action replaces the card of a packet or of an older problem. A replay and a selection stay. */
+/** A new action replaces the card of a packet, a line or an older problem. A replay and a selected object stay. */
 export function withEpisode(state: ViewState, episode: Episode): ViewState {
   const next = { ...state, episode };
   const isNew = state.episode !== undefined && state.episode.root !== episode.root && !isPacket(episode);
   const request = pictureOf(state).walk?.flow;
   // A command that sent a packet began before it.
   const isLater = episode.startUs > (request?.startUs ?? -1) && !endsTestPod(episode, request);
-  return isNew && isLater && isShowingNow(state) ? withScene(next, clusterNow) : next;
+  if (!isNew || !isLater || !isShowingNow(state)) return next;
+  return state.subject.kind === 'line' ? withSubject(next, clusterNow) : withScene(next, clusterNow);
 }
 
 /** While the cluster works on an action, new steps may come before the current one. */

@@ -180,6 +180,10 @@ export class Replays {
     if (name !== undefined) this.#store.dispatch({ do: 'openBox', address: { kind: 'workload', name } });
   }
 
+  showStep(root: SpanId, step: number): void {
+    this.#open(root, () => step);
+  }
+
   showSpan(root: SpanId): void {
     this.#open(root, async (flow) => stepOfRoot(await this.#host.call('episode', { root, limit: spanLimit }), flow));
   }

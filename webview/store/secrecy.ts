@@ -43,6 +43,9 @@ const OFFERS: Readonly<Record<Operation['do'], Rule>> = {
   // These lead to a cause, or name its repair.
   showFailedRequest: 'hidden',
   showTrace: 'hidden',
+  showStep: 'hidden',
+  showComponent: 'hidden',
+  showLine: 'hidden',
   playRequest: 'hidden',
   replay: 'hidden',
   showResult: 'hidden',

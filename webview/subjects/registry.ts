@@ -3,6 +3,7 @@ import { cause } from './cause.ts';
 import { clusterNow } from './cluster-now.ts';
 import { clusterPast } from './cluster-past.ts';
 import { component } from './component.ts';
+import { line } from './line.ts';
 import { object } from './object.ts';
 import { packet } from './packet.ts';
 import { preview } from './preview.ts';
@@ -13,7 +14,7 @@ import type { SceneKind, SelectionKind, SubjectKind } from './subject-kind.ts';
 const scenes = [clusterNow, clusterPast, step, packet, preview] as const;
 
 /** What the user can select while the picture stays as it is. */
-const selections = [object, component, cause] as const;
+const selections = [object, component, cause, line] as const;
 
 type DataOf<Kind> = Kind extends SubjectKind<infer Data> ? Data : never;
 

@@ -26,6 +26,6 @@ export const explainFile = defineCommand({
       return void showInformation(
         'Open a YAML file with a Kubernetes manifest first. kubelab can’t explain templates.',
       );
-    app.notes.toggle(document);
+    app.notes.toggle(document.uri);
   },
 });

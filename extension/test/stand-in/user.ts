@@ -16,7 +16,7 @@ import type { TextEditor } from './tabs.ts';
 import type { Terminal } from './terminals.ts';
 import type { Thread } from './threads.ts';
 import type { Tree } from './trees.ts';
-import { Range, Selection, Uri } from './values.ts';
+import { Range, Selection, TextEditorSelectionChangeKind, Uri } from './values.ts';
 import { useWorkbench } from './vscode.ts';
 import { type Settings, Workbench } from './workbench.ts';
 import { stateInPage } from './cluster-page.ts';
@@ -270,6 +270,16 @@ export class User {
   movesCursorTo(text: string): void {
     const { start } = this.rangeOf(text);
     this.editor.selection = new Selection(start, start);
+  }
+
+  async clicksAt(text: string): Promise<void> {
+    this.movesCursorTo(text);
+    const click = {
+      textEditor: this.editor,
+      selections: [this.editor.selection],
+      kind: TextEditorSelectionChangeKind.Mouse,
+    };
+    await this.does(`clicks at ${JSON.stringify(text)}`, () => this.window.tabs.selectionChanges.fire(click));
   }
 
   async replaces(text: string, newText: string): Promise<void> {

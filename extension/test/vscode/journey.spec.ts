@@ -76,6 +76,11 @@ async function takeTour(page: Page, shoot: () => Promise<void>): Promise<void> {
     await inSight(codeLens(page, '3/3 ready').first());
     await offers(page, 'Next Step', shoot);
   });
+  await test.step('its lines get notes, and the card explains one of them', async () => {
+    await offers(page, 'Explain a Line for Me', shoot);
+    await inSight((await clusterView(page)).locator('kl-card').getByText('keeps 3 pods running'));
+    await offers(page, 'Next Step', shoot);
+  });
   await test.step('its replay plays', async () => {
     await offers(page, 'Play the Replay', shoot);
     await inSight(pastBar(await clusterView(page)));
@@ -128,7 +133,7 @@ async function takeTour(page: Page, shoot: () => Promise<void>): Promise<void> {
     for (const label of ['Switch a Node Off', 'Jump Six Minutes Ahead']) await offers(page, label, shoot);
     await inSight((await guide(page)).getByText('has replaced the lost pods'));
     for (const label of ['Switch the Node On', 'Next Step']) await offers(page, label, shoot);
-    await inSight((await guide(page)).getByText('Step 9 of 9'));
+    await inSight((await guide(page)).getByText('Step 10 of 10'));
   });
   await test.step('a reload keeps the step and the application', async () => {
     await reload(page);

@@ -97,10 +97,11 @@ export class Editors {
     onDidChangeActiveTextEditor: this.#editorChanges.event,
     onDidChangeTextEditorSelection: this.#selectionChanges.event,
     createTextEditorDecorationType: (options: api.DecorationRenderOptions): DecorationType => {
-      const style = lineStyle(options);
+      const style = styleOf(options);
       const type: DecorationType = {
         key: style,
         style,
+        isOutline: options.outlineColor !== undefined,
         dispose: () => this.#tabs.forEach(({ editor }) => editor.setDecorations(type, [])),
       };
       return type;
@@ -215,12 +216,13 @@ export class Editors {
   }
 }
 
-function lineStyle({ opacity, backgroundColor, borderColor }: api.DecorationRenderOptions): string {
+function styleOf({ opacity, backgroundColor, borderColor, outlineColor }: api.DecorationRenderOptions): string {
   const colour = (value: string | api.ThemeColor): string =>
     typeof value === 'string' ? value : `var(--vscode-${value.id.replaceAll('.', '-')}, var(--tint))`;
   return [
     opacity && `opacity: ${opacity};`,
     backgroundColor && `background: var(--first-background, ${colour(backgroundColor)});`,
     borderColor && `box-shadow: inset 2px 0 var(--first-border, ${colour(borderColor)});`,
+    outlineColor && `outline: 1px solid ${colour(outlineColor)}; border-radius: 3px;`,
   ].join('');
 }

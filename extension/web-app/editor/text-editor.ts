@@ -40,8 +40,9 @@ const LENS_DELAY_MS = 100;
 const fromDocument = Annotation.define<true>();
 
 export interface DecorationType extends api.TextEditorDecorationType {
-  /** The CSS of each decorated line. */
+  /** The CSS of each decorated line, or of the text in an outline. */
   readonly style: string;
+  readonly isOutline: boolean;
 }
 
 interface EditorAction {
@@ -148,7 +149,7 @@ export class TextEditor {
     });
   }
 
-  /** The extension decorates only whole lines, or puts a text after them. */
+  /** The extension decorates whole lines, puts a text after them, or outlines a piece of text. */
   setDecorations(type: DecorationType, places: readonly (Range | api.DecorationOptions)[]): void {
     const { doc } = this.#view.state;
     const decoration = Decoration.line({ attributes: { style: type.style } });
@@ -156,10 +157,15 @@ export class TextEditor {
       Array.from({ length: end.line - start.line + 1 }, (_, index) => start.line + index + 1)
         .filter((line) => line <= doc.lines)
         .map((line) => decoration.range(doc.line(line).from));
+    const outlineOf = (range: Range) => {
+      const { from, to } = offsetsIn(doc, range);
+      return from < to ? [Decoration.mark({ attributes: { style: type.style } }).range(from, to)] : [];
+    };
+    const decorationsOf = type.isOutline ? outlineOf : linesIn;
     setLayer(
       this.#view,
       type,
-      places.flatMap((place) => ('range' in place ? lineNote(doc, place) : linesIn(place))),
+      places.flatMap((place) => ('range' in place ? lineNote(doc, place) : decorationsOf(place))),
     );
   }
 

@@ -198,6 +198,7 @@ export class Places {
     await app.activities.go((from) => ({ ...this.toPlayground(from, write), confirm: () => app.links().mayLeave() }));
     if (file === undefined || this.#place !== 'playground') return;
     await workspace.editors.show(file, { preview: false });
+    app.notes.set(file, true);
     await commands.execute('kubelab.previewApplication', file);
   }
 
@@ -226,11 +227,11 @@ export class Places {
   }
 
   /** Get Started is a guide beside the playground. */
-  async showTour({ page, sample, hasTools }: TourScene): Promise<void> {
+  async showTour({ page, sample, needs }: TourScene): Promise<void> {
     const { frame, workspace } = this.#shell;
     const { clusterView, terminals } = this.#app();
     if (!page.isOpen) await this.#enterTour();
-    frame.setTerminalEmpty(!hasTools && !terminals.isUsed(Uri.file(WORKSPACE)));
+    frame.setTerminalEmpty(needs !== 'tools' && !terminals.isUsed(Uri.file(WORKSPACE)));
     page.reveal(ViewColumn.One);
     clusterView.show(true);
     await workspace.editors.show(Uri.file((await sample()).path), { preview: false, preserveFocus: true });

@@ -51,6 +51,7 @@ import { etcdValue } from './etcd-value.ts';
 import { explain } from './explain.ts';
 import { failedRequest } from './failed-request.ts';
 import { fault } from './fault.ts';
+import { stepOfField, usedFields } from './field-steps.ts';
 import { flow } from './flow.ts';
 import { flows } from './flows.ts';
 import { follow } from './follow.ts';
@@ -276,6 +277,8 @@ export const methods = [
   smallCluster,
   requests,
   flows,
+  stepOfField,
+  usedFields,
   objectsAround,
   etcdKeys,
   activity,

@@ -7,7 +7,8 @@ import { roleOf } from '../../explain/view-model/roles.ts';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { type FieldRead, recordFieldReads } from '../../testing/fixtures/field-reads.ts';
-import type { Actor, Row } from './field-types.ts';
+import type { Actor } from '../../pictures/field-actors.ts';
+import type { Row } from './field-types.ts';
 import { rowAt, rows } from './table.ts';
 import { everyField } from '../../testing/fixtures/explained-text.ts';
 

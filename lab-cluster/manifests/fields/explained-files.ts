@@ -1,15 +1,17 @@
 // Explains the lines of manifest files with the table of fields. Pure.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../clients/kubectl/values.ts';
+import type { PicturePart } from '../../pictures/diagram-types.ts';
 import { createApplication } from '../application/application.ts';
 import type { ObjectName } from '../application/model-types.ts';
 import type { FieldPath } from '../validation/field-ranges.ts';
 import type { ManifestFile, PlacedDocument, WrittenObject } from '../validation/warnings/written-document.ts';
-import type { ExplainedField, LineNote } from './field-types.ts';
+import type { ExplainedField, FieldUse, LineNote } from './field-types.ts';
 import { Field } from './field.ts';
 import type { Partner } from './partner-types.ts';
 import { createPairs } from './partners.ts';
 import { rowAt } from './table.ts';
+import { isStoredAs, valueSeenAt } from './used-values.ts';
 import { fieldsOf, keyOfPath, type WrittenField } from './written-fields.ts';
 
 interface Origin {
@@ -21,6 +23,7 @@ interface Origin {
 /** More would not help a reader, and a label that a thousand objects share would be slow to explain. */
 const MAX_PARTNERS = 20;
 const MAX_NOTES_IN_A_LINE = 3;
+const POD_COUNTS = new Set(['spec.replicas', 'spec.parallelism', 'spec.completions']);
 
 /** It is valid for one state of the files, which form one application. */
 export class ExplainedFiles {
@@ -40,10 +43,7 @@ export class ExplainedFiles {
 
   /** The field at the offset. Elsewhere on a line, it's the first field of that line that has a sentence. */
   fieldAt(file: string, offset: number): ExplainedField | undefined {
-    const placed = this.#files
-      .get(file)
-      ?.documents()
-      .findLast(({ start }) => start <= offset);
+    const placed = this.#documentAt(file, offset);
     if (placed === undefined) return undefined;
     const line = this.#lineOf(file, offset);
     const fields = [...fieldsOf(placed.document).values()]
@@ -67,6 +67,41 @@ export class ExplainedFiles {
       }
     }
     return [...notes].map(([line, all]) => ({ line, note: [...all].slice(0, MAX_NOTES_IN_A_LINE).join(' ') }));
+  }
+
+  /** The lines of the manifest at the offset that the component acts on, and that still say what it has seen. */
+  linesUsed(file: string, offset: number, use: FieldUse): readonly number[] {
+    const used = this.#valuesAt(file, offset).filter(({ field, value }) => {
+      const seen = valueSeenAt(use, field.path);
+      return field.actors.includes(use.actor) && seen !== undefined && isStoredAs(value, seen);
+    });
+    return [...new Set(used.map(({ field }) => field.line))];
+  }
+
+  /** The lines of the manifest at the offset that a part of its card shows. */
+  linesShownBy(file: string, offset: number, part: PicturePart): readonly number[] {
+    const shown = this.#valuesAt(file, offset).filter(
+      // Many fields shape the pods, but the picture shows only how many there are.
+      ({ field }) => field.part === part && (part !== 'pods' || POD_COUNTS.has(field.path.join('.'))),
+    );
+    return [...new Set(shown.map(({ field }) => field.line))];
+  }
+
+  #documentAt(file: string, offset: number): PlacedDocument | undefined {
+    return this.#files
+      .get(file)
+      ?.documents()
+      .findLast(({ start }) => start <= offset);
+  }
+
+  /** The explained fields of the manifest at the offset, with their values. A List has no manifest of its own. */
+  #valuesAt(file: string, offset: number): readonly { readonly field: ExplainedField; readonly value: unknown }[] {
+    const placed = this.#documentAt(file, offset);
+    const [written, second] = placed?.document.asMeant.content.objects ?? [];
+    if (placed === undefined || written === undefined || second !== undefined) return [];
+    return [...fieldsOf(placed.document).values()]
+      .flatMap((field) => this.#explain(file, placed, field) ?? [])
+      .map((field) => ({ field, value: valueAt(written.manifest, field.path) }));
   }
 
   #explain(file: string, placed: PlacedDocument, field: WrittenField): ExplainedField | undefined {
@@ -107,7 +142,11 @@ export class ExplainedFiles {
       const { file, placed } = origin;
       const start = placed.start + field.start;
       const place = { file, start, end: placed.start + field.end, line: this.#lineOf(file, start) };
-      partners.set(field, { role: end.role, object: nameOf(end.object), ...place });
+      partners.set(field, {
+        role: end.role,
+        object: { ...nameOf(end.object), apiVersion: end.object.apiVersion },
+        ...place,
+      });
       if (partners.size === MAX_PARTNERS) break;
     }
     return [...partners.values()];

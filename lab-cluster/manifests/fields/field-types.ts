@@ -1,43 +1,10 @@
 // The rows of the table of fields, and what they say about a line of a manifest.
+import type { PicturePart } from '../../pictures/diagram-types.ts';
+import type { Actor } from '../../pictures/field-actors.ts';
 import type { ObjectName } from '../application/model-types.ts';
 import type { FieldPath, Range } from '../validation/field-ranges.ts';
 import type { Field } from './field.ts';
 import type { Partner } from './partner-types.ts';
-
-/**
- * A component, by its name in the trace and in the Architecture picture. The exception is `ingress-controller`, which
- * runs in an ordinary pod.
- */
-export type Actor =
-  | 'kube-apiserver'
-  | 'kube-scheduler'
-  | 'kubelet'
-  | 'containerd'
-  | 'kube-proxy'
-  | 'coredns'
-  | 'network-agent'
-  | 'csi-controller'
-  | 'ingress-controller'
-  | 'gateway-controller'
-  | 'deployment-controller'
-  | 'replicaset-controller'
-  | 'statefulset-controller'
-  | 'daemon-set-controller'
-  | 'job-controller'
-  | 'cronjob-controller'
-  | 'ttl-after-finished-controller'
-  | 'endpointslice-controller'
-  | 'service-controller'
-  | 'horizontal-pod-autoscaler'
-  | 'disruption-controller'
-  | 'persistent-volume-binder'
-  | 'taint-eviction-controller';
-
-/**
- * The part of an object's card in the Application picture that shows a field. `line` leads to the objects of the
- * field's partners. `tag` is the tag that an autoscaler, a budget or a policy puts on a workload. `card` is all of it.
- */
-export type PicturePart = 'card' | 'name' | 'pods' | 'images' | 'labels' | 'ports' | 'facts' | 'line' | 'tag' | 'none';
 
 /** The note stands beside its line. The card's sentence is read away from the file, so it names what it is about. */
 export type Sentences = readonly [note: string, card: string];
@@ -67,6 +34,15 @@ export interface ExplainedField extends Range {
   readonly partners: readonly Partner[];
   readonly actors: readonly Actor[];
   readonly part: PicturePart;
+}
+
+/** What a component has looked at for one decision. */
+export interface FieldUse {
+  readonly actor: Actor;
+  /** The object of the manifest, as `plural/namespace/name`. For a pod, that is usually its workload. */
+  readonly object: string;
+  /** Their paths lead to the same places in that manifest. */
+  readonly values: readonly { readonly path: FieldPath; readonly value: unknown }[];
 }
 
 export interface LineNote {

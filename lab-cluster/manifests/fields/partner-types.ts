@@ -8,7 +8,7 @@ export type PartnerRole = 'selector' | 'label' | 'reference' | 'name' | 'key' | 
 /** Its range is that of the field, in the text of `file`. */
 export interface Partner extends Range {
   readonly role: PartnerRole;
-  readonly object: ObjectName;
+  readonly object: ObjectName & { readonly apiVersion: string };
   readonly file: string;
   /** Counted from 1. */
   readonly line: number;

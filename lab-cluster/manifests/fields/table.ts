@@ -1,4 +1,4 @@
-// The one table of fields. The notes, the hover and `kubelab explain` all read its rows.
+// The one table of fields. The notes, the hover, the card, the replay and `kubelab explain` all read its rows.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { kindKeyOf } from '../application/surroundings.ts';
 import { POD_PATHS } from '../application/workload.ts';

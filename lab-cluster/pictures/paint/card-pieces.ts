@@ -1,5 +1,6 @@
 // What the cards of workloads and of other objects share: the head with icon and name, and the chip of a label.
 import type { Card } from '../diagram-types.ts';
+import { grown } from '../layout/boxes.ts';
 import type { Box } from '../layout-types.ts';
 import { fittedName } from '../legend/short-names.ts';
 import { boxAt } from './geometry.ts';
@@ -25,7 +26,7 @@ export function paintHead(pen: Pen, card: Card, line: Box, { iconInk, size = 12,
     ? { text: card.name, ink: 'muted' }
     : { text: card.name, ink: 'strong', face: 'strong', size };
   pen.icon(iconOf(card), { x: line.x + 8, y }, iconInk);
-  const used = pen.text(nameRuns(pen, card, name, line.width - 22), line.x + 22, y);
+  const used = pen.field('name', () => pen.text(nameRuns(pen, card, name, line.width - 22), line.x + 22, y));
   const aside = firstThatFits(pen.measure, asides, line.width - 22 - used - 6);
   pen.text(aside, line.x + line.width, y, 'end');
   return aside;
@@ -43,6 +44,8 @@ export function muted(text: string): readonly Run[] {
 }
 
 export function paintChip(pen: Pen, runs: readonly Run[], left: number, y: number, fill: Ink): void {
-  pen.rect(boxAt(left, y - 9, widthOf(pen.measure, runs) + 2 * CHIP_PADDING, 18), 5, { fill, stroke: 'contrastRim' });
+  const box = boxAt(left, y - 9, widthOf(pen.measure, runs) + 2 * CHIP_PADDING, 18);
+  pen.rect(box, 5, { fill, stroke: 'contrastRim' });
+  pen.fields.push({ part: 'labels', box: grown(box, -2) });
   pen.text(runs, left + CHIP_PADDING, y);
 }

@@ -41,7 +41,7 @@ export function paintObjectCard(pen: Pen, situation: Situation, card: Card, box:
     return void paintHead(pen, card, head(y), { iconInk, asides: users.length > 0 ? users : [muted(kind)] });
   if (box.height >= CARD && card.facts.length > 0) {
     paintHead(pen, card, head(box.y + 19), { iconInk, asides: [muted(kind)] });
-    return paintFacts(pen, card, { ...box, width: rightOf(inner) + 8 - box.x });
+    return pen.field('facts', () => paintFacts(pen, card, { ...box, width: rightOf(inner) + 8 - box.x }));
   }
   paintHead(pen, card, head(y - 8), { iconInk, asides: users });
   const fact = card.presence === 'missing' ? 'missing' : card.facts[0];
@@ -122,12 +122,14 @@ function paintLargePill(pen: Pen, situation: Situation, card: Card, box: PlacedC
     size: 13,
   };
   const title = firstThatFits(measure, [[...muted(`${card.kind} `), name]], box.width - 32);
-  pen.text(title.length > 0 ? title : fittedName(measure, name, box.width - 32), x, y - 19, 'middle');
+  const head = title.length > 0 ? title : fittedName(measure, name, box.width - 32);
+  pen.field('name', () => pen.text(head, x, y - 19, 'middle'));
   const own = card.presence === 'missing' ? ['does not exist'] : portWords(card);
   const { users } = box;
   const facts = (users === undefined ? own : own.map((text) => `${callersText(users)}, ${text}`)).map(muted);
   const whole = firstThatFits(measure, facts, box.width - 12);
-  pen.text(whole.length > 0 ? whole : shortened(measure, facts.at(-1) ?? [], box.width - 12), x, y - 2, 'middle');
+  const ports = whole.length > 0 ? whole : shortened(measure, facts.at(-1) ?? [], box.width - 12);
+  pen.field('ports', () => pen.text(ports, x, y - 2, 'middle'));
   paintSelector(pen, situation, card, box);
 }
 

@@ -9,6 +9,7 @@ import { Space } from './free-space.ts';
 import { boxAt } from './geometry.ts';
 import { HUES } from './inks.ts';
 import { linePart, redBackTo, shownLines } from './lines.ts';
+import { litParts } from './lit-fields.ts';
 import { notesOf } from './notes.ts';
 import { Pen } from './pen.ts';
 import { tileGradients } from '../legend/pod-tile.ts';
@@ -40,7 +41,8 @@ export function paint(scene: Scene): readonly Part[] {
   const captions = [callerParts, rateParts, serviceNameParts, presenceParts, settingParts].flatMap((partsOf) =>
     partsOf(situation, paper),
   );
-  return [...below, ...beadParts(situation, lines), ...cards, ...captions, ...notes, ...marks];
+  const lit = litParts(situation, cards, lines);
+  return [...below, ...beadParts(situation, lines), ...cards, ...lit, ...captions, ...notes, ...marks];
 }
 
 function gradientsPart({ measure }: Scene): Part {

@@ -1,12 +1,13 @@
 // Writes the SVG of one part, and records where its texts, bodies and targets are. All text becomes markup here,
 // escaped.
 import { escapeXml } from '../../base/text/xml.ts';
+import type { PicturePart } from '../diagram-types.ts';
 import { boundsOf, grown } from '../layout/boxes.ts';
 import type { Box, Measure, Point } from '../layout-types.ts';
 import { boxAt, pair, short } from './geometry.ts';
 import { ICONS, type Icon } from './icons.ts';
 import type { Ink } from './inks.ts';
-import type { PaintedText, Part, Target } from './scene.ts';
+import type { PaintedField, PaintedText, Part, Target } from './scene.ts';
 import { type Run, widthOf } from './words.ts';
 
 export interface Style {
@@ -30,6 +31,7 @@ export class Pen {
   readonly isGrey: boolean;
   readonly targets: Target[] = [];
   readonly solids: Box[] = [];
+  readonly fields: PaintedField[] = [];
   readonly #texts: PaintedText[] = [];
   #markup = '';
 
@@ -118,6 +120,15 @@ export class Pen {
     this.raw('</g>');
   }
 
+  /** Records that the texts which `draw` writes show a field of the manifest. */
+  field<Result>(part: PicturePart, draw: () => Result): Result {
+    const before = this.#texts.length;
+    const result = draw();
+    const boxes = this.#texts.slice(before).map(({ box }) => grown(box, 1));
+    if (boxes.length > 0) this.fields.push({ part, box: boundsOf(boxes) });
+    return result;
+  }
+
   /** A group that the user can choose with the mouse or the keys. */
   target(target: Target, draw: () => void): void {
     this.targets.push(target);
@@ -143,6 +154,7 @@ export class Pen {
       targets: this.targets,
       texts: this.#texts,
       solids: this.solids,
+      ...(this.fields.length > 0 && { fields: this.fields }),
     };
   }
 

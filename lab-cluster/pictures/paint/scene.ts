@@ -1,5 +1,5 @@
 // What the painter gets, and the parts that it returns.
-import type { Diagram, Traffic } from '../diagram-types.ts';
+import type { Diagram, PicturePart, Traffic } from '../diagram-types.ts';
 import type { Box, Layout, Measure } from '../layout-types.ts';
 
 export interface Scene {
@@ -9,6 +9,8 @@ export interface Scene {
   readonly traffic?: Traffic | undefined;
   /** The key of a card, a pod or a tag. */
   readonly selected?: string | undefined;
+  /** The line of a manifest under the cursor, and then its partners. */
+  readonly lit?: readonly LitField[] | undefined;
   /** The key of a problem. Its label gets its room first, and calls that do not lead to it fade. */
   readonly currentProblem?: string | undefined;
   /** Cards turn grey unless their name, kind, label or pod has this text. */
@@ -17,6 +19,11 @@ export interface Scene {
   readonly room?: Box | undefined;
   /** A saved picture has every note, and nothing to click. */
   readonly isSaved?: boolean | undefined;
+}
+
+export interface LitField {
+  readonly object: string;
+  readonly part: PicturePart;
 }
 
 /** Clicks find `data-object`, `data-problem` and `data-fold` in the markup. */
@@ -35,6 +42,8 @@ export interface Part {
   /** What the user can choose inside the part. */
   readonly targets: readonly Target[];
   readonly texts: readonly PaintedText[];
+  /** Where a card shows fields of its manifest. */
+  readonly fields?: readonly PaintedField[];
   /** What no other part may cover: bodies, and the segments of lines. */
   readonly solids: readonly Box[];
 }
@@ -44,6 +53,11 @@ export interface Target {
   readonly kind: 'pod' | 'tag' | 'fold';
   readonly key: string;
   readonly label: string;
+  readonly box: Box;
+}
+
+export interface PaintedField {
+  readonly part: PicturePart;
   readonly box: Box;
 }
 

@@ -160,12 +160,9 @@ function paintTiles(pen: Pen, workload: Workload): void {
   else if (lacksStatus) asides.push(...statuses.map((status) => [status]));
   if (!hasBoth && foot !== kind) asides.push(muted(card.kind));
   paintHead(pen, card, boxAt(box.x + 9, box.y + 3, box.width - 19, 23), { iconInk: `line${hueOf(card)}`, asides });
-  if (isDescribed)
-    pen.text(
-      shortened(pen.measure, muted(hasBoth ? kindAndImage(card) : imageText(card)), box.width - 18),
-      box.x + 10,
-      box.y + 33,
-    );
+  if (!isDescribed) return;
+  const image = shortened(pen.measure, muted(hasBoth ? kindAndImage(card) : imageText(card)), box.width - 18);
+  pen.field('images', () => pen.text(image, box.x + 10, box.y + 33));
 }
 
 /** Longest first: `3/3 pods ready`, `3/3 ready`. */
@@ -199,6 +196,7 @@ function paintPod(pen: Pen, { situation, card }: Workload, pod: PodTile, corner:
 
 /** A planned pod is no object yet, so a click on it chooses its workload. */
 function asPod(pen: Pen, pod: PodTile, box: Box, draw: () => void): void {
+  pen.fields.push({ part: 'pods', box: grown(box, box.width > box.height ? -4 : -2) });
   if (pod.state === 'planned') return draw();
   pen.target({ kind: 'pod', key: pod.key, label: podLabel(pod), box }, () => {
     if (box.height >= TILE) pen.hitArea(box);
@@ -253,7 +251,7 @@ function paintPodRows(pen: Pen, workload: Workload): void {
     size: 13,
     asides: [muted(card.kind)],
   });
-  pen.text(imageRuns(pen, card, right - left), left, box.y + 37);
+  pen.field('images', () => pen.text(imageRuns(pen, card, right - left), left, box.y + 37));
   const rows = podRows(situation, facts, box);
   for (const row of rows) paintPodRow(pen, workload, row.pod, row.y);
   if (rows.length === 0) {

@@ -1,6 +1,7 @@
 // The rows of roles, bindings and ServiceAccounts.
 import { listed } from '../../../base/text/phrases.ts';
-import type { Actor, Row, Sentences } from '../field-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
+import type { Row, Sentences } from '../field-types.ts';
 import { type Field, itemsOf, textsOf } from '../field.ts';
 import { below, byValue, entryOf, evenIfEmpty, type PartialRow, row, rowsOf } from './define.ts';
 

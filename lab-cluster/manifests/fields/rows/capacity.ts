@@ -1,6 +1,7 @@
 // The rows of autoscalers, disruption budgets, quotas, limit ranges and priorities.
 import { counted } from '../../../base/text/phrases.ts';
-import type { Actor, Row, Sentences } from '../field-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
+import type { Row, Sentences } from '../field-types.ts';
 import type { Field } from '../field.ts';
 import { amountOf, duration, isZero, podShare } from '../words/amounts.ts';
 import { andTheOthers, label } from '../words/selectors.ts';

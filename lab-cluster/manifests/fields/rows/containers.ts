@@ -2,7 +2,8 @@
 // variables often hold passwords, so no sentence repeats their values.
 import { splitRegistry } from '../../../api/core/pod/image-reference.ts';
 import { upperFirst } from '../../../base/text/phrases.ts';
-import type { Actor, Sentences } from '../field-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
+import type { Sentences } from '../field-types.ts';
 import { type Field, itemsOf, textOf } from '../field.ts';
 import { amountOf, isZero } from '../words/amounts.ts';
 import { below, byValue, entryOf, evenIfEmpty, type PartialRow, row } from './define.ts';

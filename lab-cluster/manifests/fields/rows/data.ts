@@ -1,6 +1,7 @@
 // The rows of ConfigMaps, Secrets and storage. No sentence repeats a value of a ConfigMap or a Secret.
 import { listed } from '../../../base/text/phrases.ts';
-import type { Actor, Row, Sentences } from '../field-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
+import type { Row, Sentences } from '../field-types.ts';
 import type { Field } from '../field.ts';
 import { bytes } from '../words/amounts.ts';
 import { below, byValue, entryOf, evenIfEmpty, row, rowsOf } from './define.ts';

@@ -1,6 +1,8 @@
 // Defines rows of the table of fields. To add one, put it into the file of its kind, and use the field in
 // testdata/every-field.yaml.
-import type { Actor, PicturePart, Row, Sentences } from '../field-types.ts';
+import type { PicturePart } from '../../../pictures/diagram-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
+import type { Row, Sentences } from '../field-types.ts';
 import type { Field } from '../field.ts';
 
 export type PartialRow = Omit<Row, 'kinds'>;

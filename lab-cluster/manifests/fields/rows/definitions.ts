@@ -1,5 +1,6 @@
 // The rows of the objects that extend a cluster: CustomResourceDefinitions, and IngressClasses.
-import type { Actor, Row } from '../field-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
+import type { Row } from '../field-types.ts';
 import type { Field } from '../field.ts';
 import { below, byValue, row, rowsOf } from './define.ts';
 

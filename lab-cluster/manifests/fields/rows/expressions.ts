@@ -1,5 +1,5 @@
 // The rows for the `matchExpressions` of any selector.
-import type { Actor } from '../field-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
 import type { Field } from '../field.ts';
 import { condition } from '../words/selectors.ts';
 import { below, entryOf, type PartialRow, row } from './define.ts';

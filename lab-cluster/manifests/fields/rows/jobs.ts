@@ -1,6 +1,7 @@
 // The rows of Jobs and CronJobs.
 import { counted } from '../../../base/text/phrases.ts';
-import type { Actor, Row } from '../field-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
+import type { Row } from '../field-types.ts';
 import type { Field } from '../field.ts';
 import { duration, times } from '../words/amounts.ts';
 import { scheduleWords } from '../words/schedule.ts';

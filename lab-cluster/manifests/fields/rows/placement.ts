@@ -1,6 +1,7 @@
 // The rows that decide on which node a pod runs.
 import { counted, upperFirst } from '../../../base/text/phrases.ts';
-import type { Actor, Sentences } from '../field-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
+import type { Sentences } from '../field-types.ts';
 import type { Field } from '../field.ts';
 import { duration } from '../words/amounts.ts';
 import { andTheOthers, label } from '../words/selectors.ts';

@@ -1,6 +1,7 @@
 // The rows of a NetworkPolicy.
 import { listed } from '../../../base/text/phrases.ts';
-import type { Actor, Row, Sentences } from '../field-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
+import type { Row, Sentences } from '../field-types.ts';
 import { type Field, itemsOf, sizeOf, textsOf } from '../field.ts';
 import { andTheOthers, label } from '../words/selectors.ts';
 import { below, row, rowsOf } from './define.ts';

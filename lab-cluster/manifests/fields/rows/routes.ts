@@ -1,6 +1,7 @@
 // The rows of the objects that let requests in: Ingress, Gateway and HTTPRoute.
 import { listed } from '../../../base/text/phrases.ts';
-import type { Actor, Row, Sentences } from '../field-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
+import type { Row, Sentences } from '../field-types.ts';
 import { type Field, itemsOf, textsOf } from '../field.ts';
 import { below, byValue, row, rowsOf } from './define.ts';
 

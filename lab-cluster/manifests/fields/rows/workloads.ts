@@ -1,6 +1,7 @@
 // The rows of the workloads that keep pods running: Deployment, ReplicaSet, StatefulSet and DaemonSet.
 import { counted } from '../../../base/text/phrases.ts';
-import type { Actor, Row, Sentences } from '../field-types.ts';
+import type { Actor } from '../../../pictures/field-actors.ts';
+import type { Row, Sentences } from '../field-types.ts';
 import { type Field, sizeOf } from '../field.ts';
 import { duration, isZero, podShare } from '../words/amounts.ts';
 import { andTheOthers, label } from '../words/selectors.ts';
