@@ -58,7 +58,10 @@ tasks:
     solution: |
       ssh control-plane kubeadm init phase certs all --config cluster.yaml
       ssh control-plane kubeadm init phase kubeconfig all --config cluster.yaml
-    explanation: That was the paperwork for the whole cluster, and you won't have to do it again. Each `.conf` file is a login for a part that you'll add later. Nothing is running yet.
+    explanation: |
+      That was the paperwork for the whole cluster. Each `.conf` file is a login for a part that you'll add later. Nothing is running yet.
+
+      Like a passport, these certificates expire, and most of them last only a year. Upgrading the cluster with kubeadm renews them, and so does `kubeadm certs renew all`. If you do neither, the parts stop trusting each other on the cluster's first birthday.
 
   - title: Start etcd
     analogy: etcd

@@ -24,6 +24,12 @@ tasks:
       ssh control-plane kubeadm init phase bootstrap-token --config cluster.yaml
       ```
 
+      There's one loose end on `control-plane`. Its kubelet renews its own certificate, but its login file still holds a copy of the first one, which expires in a year. This phase points the file at the certificate that gets renewed:
+
+      ```sh
+      ssh control-plane kubeadm init phase kubelet-finalize all --config cluster.yaml
+      ```
+
       Every machine also needs two network settings in Linux. The script `prepare.sh` takes care of them:
 
       ```sh
@@ -46,11 +52,12 @@ tasks:
             - { object: configmap/kubelet-config, namespace: kube-system, count: 0 }
         say: A new node needs the cluster's settings too. Run the phase `upload-config all`.
         mistake: ssh control-plane kubeadm init phase bootstrap-token --config cluster.yaml
-      - say: Run the three blocks from top to bottom.
+      - say: Run the four blocks from top to bottom.
     solution: |
       kubectl get nodes
       ssh control-plane kubeadm init phase upload-config all --config cluster.yaml
       ssh control-plane kubeadm init phase bootstrap-token --config cluster.yaml
+      ssh control-plane kubeadm init phase kubelet-finalize all --config cluster.yaml
       for machine in control-plane node-1 node-2; do ssh $machine sh < prepare.sh; done
     explanation: The door is open. An invitation is called a **token**. It's a password that lets a new machine ask for its own certificate, and it expires after a day.
 

@@ -181,7 +181,10 @@ tasks:
       kubectl rollout status daemonset kube-proxy -n kube-system
       sleep 2
       ssh node-1 ipvsadm -Ln
-    explanation: Each Service has a line, with its pods below it. `rr` stands for round robin, so the pods take turns instead of rolling dice. Your customer won't notice a difference. You'll meet IPVS in many existing clusters, but it's been deprecated since Kubernetes 1.35 in favour of nftables.
+    explanation: |
+      Each Service has a line, with its pods below it. `rr` stands for round robin, so the pods take turns instead of rolling dice. Your customer won't notice a difference. You'll meet IPVS in many existing clusters, but it's been deprecated since Kubernetes 1.35 in favour of nftables.
+
+      If you keep IPVS on real machines, also set `strictARP: true` under `ipvs` in kube-proxy's settings. MetalLB needs it, and you'll install that in the lesson *Add a load balancer*.
 review:
   - Pods come and go, and so do their addresses. A Service's address stays.
   - kube-proxy writes rules on each node, with iptables, IPVS or nftables. The kernel picks the pod.

@@ -55,6 +55,8 @@ tasks:
     text: |
       **MetalLB** does that job on your own machines, which people call "bare metal". It has a controller that hands out addresses, and a **speaker** on each node that announces them to your network. The control plane gets a speaker too, but that one stays quiet, because kubeadm labels the node to keep customers away from it.
 
+      Your kube-proxy uses iptables, so there's nothing to prepare. In the mode IPVS, you would first set `strictARP: true` in its settings. Without that, every node claims the Service's address, and not just the one that MetalLB has picked.
+
       ```sh
       kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml
       ```
