@@ -26,10 +26,6 @@ export interface IngressController {
   readonly servesWithoutAddress: boolean;
   /** The same process can also serve HTTPRoutes. */
   readonly servesGateways: boolean;
-  /**
-   * The simulated program reads the same kinds as the real one of its release, so a denied request is a true mistake.
-   */
-  readonly readsLikeItsRelease: boolean;
   /** A sentence on which of several matching rules it chooses. */
   readonly precedence: string;
   /** What removes the prefix of a path, to follow "remove it with". */
@@ -61,7 +57,6 @@ export const TRAEFIK: IngressController = {
   takesUnclassed: true,
   servesWithoutAddress: true,
   servesGateways: true,
-  readsLikeItsRelease: true,
   precedence: 'Traefik prefers the longest one, unless the annotation router.priority says otherwise',
   rewriting: 'a Middleware of the type stripPrefix',
   backendProtocol: { kind: 'Service', annotation: 'service.serversscheme' },
@@ -82,7 +77,6 @@ export const INGRESS_NGINX: IngressController = {
   takesUnclassed: false,
   servesWithoutAddress: false,
   servesGateways: false,
-  readsLikeItsRelease: false,
   precedence: 'ingress-nginx prefers the longest path, and among equal paths the oldest Ingress',
   rewriting: 'the annotation rewrite-target',
   backendProtocol: { kind: 'Ingress', annotation: 'backend-protocol' },

@@ -28,9 +28,10 @@ export function refusalOf(object: KubeObject, source: WhySource, verb?: string):
     object.kind === 'Pod' ? name : undefined,
   );
   if (request === undefined || (verb ?? request.verb) !== request.verb) return undefined;
-  // Most simulated proxies watch EndpointSlices in every version, while older real ones need only Endpoints.
+  // The simulated ingress controllers read the same kinds as their real releases. Other proxies watch EndpointSlices in
+  // every version, while older real ones need only Endpoints.
   const isFaithful = ({ spec }: Pod): boolean =>
-    (spec.serviceAccountName ?? 'default') === account && controllerIn(spec.containers)?.readsLikeItsRelease === true;
+    (spec.serviceAccountName ?? 'default') === account && controllerIn(spec.containers) !== undefined;
   const cause =
     request.resource === 'endpointslices' && !source.list<Pod>('pods', namespace).some(isFaithful)
       ? 'not-simulated'

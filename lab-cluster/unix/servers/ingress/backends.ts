@@ -6,6 +6,7 @@ import { type Certificate, readCertificate } from '../../sockets/certificate.ts'
 import type { ApiClient } from './api-client.ts';
 import {
   type Backends,
+  type EndpointsObject,
   keyOf,
   type SecretObject,
   type ServiceObject,
@@ -19,6 +20,18 @@ export const SERVICE_LABEL = 'kubernetes.io/service-name';
 export function* list<T>(api: ApiClient, path: string): Task<readonly T[] | undefined> {
   const { status, body } = yield* api.ask('GET', path);
   return status === 200 ? (body as { readonly items: readonly T[] }).items : undefined;
+}
+
+/** Reads the Endpoints of all Services, as older controllers do, and returns each subset as a slice. */
+export function* listEndpointsAsSlices(api: ApiClient): Task<readonly SliceObject[] | undefined> {
+  const all = yield* list<EndpointsObject>(api, '/api/v1/endpoints');
+  return all?.flatMap(({ metadata, subsets = [] }) =>
+    subsets.map(({ addresses = [], ports = [] }) => ({
+      metadata: { ...metadata, labels: { [SERVICE_LABEL]: metadata.name } },
+      ports,
+      endpoints: addresses.map(({ ip }) => ({ addresses: [ip] })),
+    })),
+  );
 }
 
 export function backendsOf(

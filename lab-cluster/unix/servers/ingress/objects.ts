@@ -72,6 +72,14 @@ export interface SliceObject {
     | null;
 }
 
+export interface EndpointsObject {
+  readonly metadata: Meta;
+  /** `addresses` has only the ready ones. */
+  readonly subsets?: readonly (Pick<SliceObject, 'ports'> & {
+    readonly addresses?: readonly { readonly ip: string }[];
+  })[];
+}
+
 export interface SecretObject {
   readonly metadata: Meta;
   /** In base64. */

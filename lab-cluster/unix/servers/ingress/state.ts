@@ -1,7 +1,7 @@
 // Reads the Ingresses that belong to ingress-nginx, and the Services and endpoints behind them.
 import type { Task } from '../../../base/sim/sim.ts';
 import type { ApiClient } from './api-client.ts';
-import { backendsOf, endpointsAt, list } from './backends.ts';
+import { backendsOf, endpointsAt, list, listEndpointsAsSlices } from './backends.ts';
 import {
   type ConfigMapObject,
   type IngressBackend,
@@ -80,8 +80,10 @@ export function* readState(api: ApiClient, options: ControllerOptions): Task<Ing
   const own = yield* readIngresses(api, options);
   if (own === undefined || own.ingresses.length === 0) return own && emptyState(own);
   const services = (yield* list<ServiceObject>(api, '/api/v1/services')) ?? [];
-  const slices = (yield* list<SliceObject>(api, '/apis/discovery.k8s.io/v1/endpointslices')) ?? [];
-  return { ...own, ...backendsOf(services, slices, yield* readSecrets(api, own.ingresses)) };
+  const slices = own.settings.readsEndpointSlices
+    ? yield* list<SliceObject>(api, '/apis/discovery.k8s.io/v1/endpointslices')
+    : yield* listEndpointsAsSlices(api);
+  return { ...own, ...backendsOf(services, slices ?? [], yield* readSecrets(api, own.ingresses)) };
 }
 
 function* readSecrets(api: ApiClient, ingresses: readonly IngressObject[]): Task<readonly SecretObject[]> {

@@ -3,6 +3,8 @@
 import { isTrue, PREFIX } from './annotations.ts';
 
 export interface Settings {
+  /** Releases before 1.4 read Endpoints instead. */
+  readonly readsEndpointSlices: boolean;
   readonly allowsSnippets: boolean;
   /** `annotations-risk-level` is `Critical`, the level of snippets. */
   readonly allowsCriticalRisk: boolean;
@@ -56,6 +58,7 @@ export function settingsOf({ release = '', argv = [], data = {} }: Installation)
   const validatesAnnotations = validation === undefined ? isSince(12) : !validation.endsWith('=false');
   const risk = data['annotations-risk-level'] ?? (isSince(12) ? 'High' : 'Critical');
   return {
+    readsEndpointSlices: isSince(4),
     allowsSnippets: flag('allow-snippet-annotations', !isSince(9)),
     allowsCriticalRisk: risk.toLowerCase() === 'critical',
     hasStrictPaths: flag('strict-validate-path-type', isSince(12)),
