@@ -4,6 +4,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import { problemsOn } from '../../components/client/settings/component-problems.ts';
+import { duplicatesOf } from '../../components/node/kubelet/duplicate-manifests.ts';
 import { containerTable } from '../../components/node/runtime/container-table.ts';
 import { startErrorOf } from '../../explain/judge/facts/pods/container-end.ts';
 import type { ComponentTrouble } from '../../explain/judge/question.ts';
@@ -25,7 +26,9 @@ export function componentTroubles(kernel: Kernel, systemPods: readonly Pod[]): r
         (own.some(({ metadata }) => metadata.labels?.['component'] === component)
           ? containerProblem(kernel, machine, component)
           : undefined);
-      return found === undefined ? [] : [{ ...found, component, node: machine.name }];
+      if (found === undefined) return [];
+      const duplicates = duplicatesOf(machine, `kube-system/${component}-${machine.name}`);
+      return [{ ...found, component, node: machine.name, ...(duplicates && { duplicates }) }];
     });
   });
 }

@@ -7,6 +7,7 @@ import { simulatedName } from '../../components/control-plane/controller-manager
 import type { Application } from '../../manifests/application/application.ts';
 import type { FaultBoard } from '../faults/board.ts';
 import { machineWithout } from '../../components/control-plane/running/chosen-controllers.ts';
+import { duplicatesOf } from '../../components/node/kubelet/duplicate-manifests.ts';
 import { notSimulatedOn } from '../../components/client/settings/not-simulated.ts';
 import { lastGoodRequests, senderOf } from '../../components/network/current-failures.ts';
 import { troubleOf } from '../../components/node/kubelet/trouble.ts';
@@ -169,6 +170,10 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
     notSimulated(node) {
       const machine = timeUs === undefined ? kernel.machines.find(({ name }) => name === node) : undefined;
       return machine === undefined ? new Map() : notSimulatedOn(machine);
+    },
+    duplicateManifests(pod) {
+      const machine = timeUs === undefined ? kernel.machines.find(({ name }) => name === pod.spec.nodeName) : undefined;
+      return machine && duplicatesOf(machine, keyOf(pod));
     },
     lostMachine(node) {
       const machine = kernel.machines.find(({ name }) => name === node);

@@ -1,5 +1,6 @@
 // Defines the questions that explain an object's state: why a pod is pending, why a Service has no endpoints. One file
 // asks one question. The answers come from the stored objects and from the trace.
+import type { DuplicateManifests } from '../../components/node/kubelet/duplicate-manifests.ts';
 import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
@@ -175,6 +176,8 @@ export interface WhySource extends Partial<PodHistory> {
   readonly serverRelease?: Release | undefined;
   /** The flags and fields that the programs on a node have been given, and that have no effect here. By process. */
   readonly notSimulated?: (node: string) => ReadonlyMap<string, readonly string[]>;
+  /** The files of the pod's node that define this static pod, if there are several. */
+  readonly duplicateManifests?: (pod: Pod) => DuplicateManifests | undefined;
   /** Whether the machine of a node is off or has no network. Undefined if it works. */
   lostMachine(node: string): 'off' | 'unplugged' | undefined;
   /** Why each node rejected the pod in the scheduler's newest attempt. Empty if that is not known. */
@@ -245,6 +248,8 @@ export interface ComponentTrouble extends ComponentProblem {
   /** `etcd`, `kube-apiserver`, … */
   readonly component: string;
   readonly node: string;
+  /** Present if several files define its static pod. */
+  readonly duplicates?: DuplicateManifests | undefined;
 }
 
 export interface RunningContainer {

@@ -55,6 +55,7 @@ export function remarksOf(
 
   const pod = oldestPod(object, source);
   return [
+    ...ignoredManifests(object, source),
     ...ownMistakes(stored, source).flatMap((mistake) => (isNew(mistake) ? [remark(mistake, mistake.outcome)] : [])),
     ...nearby.map((mistake) => remark(mistake, mistake.outcome === 'fails' ? 'may-fail' : mistake.outcome)),
     ...callRemarks(object, finding, source, ask).filter(isOtherCall),
@@ -76,6 +77,11 @@ function isStatedOtherwise({ name, object }: Mistake, finding: Finding | undefin
   if (finding?.cause === 'eviction-blocked') return name === 'budget-allows-no-eviction';
   if (finding?.cause === 'policy-drops-request') return name === 'policy-blocks-call';
   return finding?.cause === 'pod-outdated' && object.kind === 'Pod';
+}
+
+function ignoredManifests(object: KubeObject, source: WhySource): readonly Remark[] {
+  const duplicates = object.kind === 'Pod' ? source.duplicateManifests?.(object as Pod) : undefined;
+  return duplicates === undefined ? [] : [{ ...remarkedCauses.duplicateManifests(duplicates), outcome: 'note' }];
 }
 
 function lateServer(object: KubeObject, source: WhySource): readonly Remark[] {

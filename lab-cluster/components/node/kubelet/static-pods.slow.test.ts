@@ -84,3 +84,34 @@ test('a static pod that refers to an API object does not run, and the journal sa
     .output.match(/(?<=static pods may not reference )\w+/g);
   expect(new Set(named)).toEqual(new Set(['serviceaccounts', 'persistentvolumeclaims', 'configmaps', 'secrets']));
 });
+
+test('of two files with the same pod, only the last one runs, and why names the other', () => {
+  const runner = new ScriptRunner(bootedCluster({ workers: 1 }));
+  const onNode = (command: string): string =>
+    runner.run(`ssh node-1 'cd /etc/kubernetes/manifests; ${command}'; sleep 60`).output;
+  const running = (): string =>
+    runner.run(`ssh node-1 sudo crictl ps | grep -c web-node-1; kubectl get pod web-node-1 -o jsonpath={..spec..image}`)
+      .output;
+  runner.run(
+    'kubectl run web --image=nginx:1.26 --dry-run=client -o yaml | ssh node-1 sudo tee /etc/kubernetes/manifests/web.yaml',
+  );
+  onNode('sudo sed -i.old s/1.26/1.27/ web.yaml');
+  expect(running()).toBe('1\nnginx:1.26');
+  expect(runner.run('kubelab why pod/web-node-1').output).toMatch(
+    /ignores \S+\/web\.yaml\b[^]*\/web\.yaml\.old defines a pod with the same name/,
+  );
+
+  onNode('sudo mv web.yaml.old /tmp');
+  expect(running()).toBe('1\nnginx:1.27');
+  expect(runner.run('kubelab why pod/web-node-1').output).not.toContain('ignores');
+});
+
+test('why names the backup that keeps a repaired API server down', () => {
+  const runner = new ScriptRunner(bootedCluster({ preset: 'cka', addons: true }));
+  const edit = (options: string): string =>
+    `ssh controlplane sudo sed ${options} /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 90`;
+  runner.run(`${edit('-i s/--secure-port/--secur-port/')}; ${edit('-i.bak s/--secur-port/--secure-port/')}`);
+  expect(runner.run('kubelab why').output.replaceAll(/\s+/g, ' ')).toContain(
+    'runs /etc/kubernetes/manifests/kube-apiserver.yaml.bak instead of',
+  );
+});

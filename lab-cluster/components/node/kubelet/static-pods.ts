@@ -19,6 +19,7 @@ import type { Bytes } from '../../../unix/open-file.ts';
 import { writeJournal } from '../journal.ts';
 import { hexIdentifier } from '../runtime/identifier.ts';
 import { manifestRead } from './decisions.ts';
+import { findDuplicates, recordDuplicates } from './duplicate-manifests.ts';
 import { type Kubelet, newWorker, type PodWorker } from './kubelet-state.ts';
 import { referencedResource } from './static-pod-references.ts';
 import { recordWatched } from './status-manager.ts';
@@ -36,12 +37,16 @@ export interface Manifests {
 
 type Source = 'file' | 'http';
 
-interface Known {
-  readonly content: Bytes;
-  /** Of its pods. */
+interface Parsed extends Manifests {
+  /** Its pods, or why it has no valid one. */
+  readonly found: readonly Pod[] | string;
+}
+
+interface Known extends Parsed {
+  /** Another file has a pod with the same name, which runs instead. */
+  readonly isIgnored: boolean;
+  /** The UIDs of its pods that run. */
   readonly uids: readonly string[];
-  /** Why it has no valid pod. */
-  readonly problem?: string;
 }
 
 export class StaticPods {
@@ -57,18 +62,35 @@ export class StaticPods {
   set(source: Source, all: readonly Manifests[], ctx: Context): void {
     const before = this.#known.get(source);
     const now = new Map<string, Known>();
-    for (const manifests of all) {
-      const { origin, content } = manifests;
+    const parsed = all.map((manifests): Parsed => {
+      const known = before?.get(manifests.origin);
+      if (known?.content === manifests.content) return known;
+      return { ...manifests, found: podsOf(this.#kubelet, source, manifests) };
+    });
+    const ignored = source === 'file' ? this.#ignoredFiles(parsed) : [];
+    for (const each of parsed) {
+      const { origin, found } = each;
       const known = before?.get(origin);
-      const read = known?.content === content ? known : this.#start(source, manifests, ctx);
+      const isIgnored = ignored.includes(origin);
+      const read = known === each && known.isIgnored === isIgnored ? known : this.#start(each, isIgnored, ctx);
       // The pods of a URL keep running while it has an error. Those of a file end.
-      now.set(origin, source === 'http' && read.problem !== undefined ? { ...read, uids: known?.uids ?? [] } : read);
-      if (read.problem !== undefined) this.#logProblem(origin, read.problem);
+      now.set(origin, source === 'http' && typeof found === 'string' ? { ...read, uids: known?.uids ?? [] } : read);
+      if (typeof found === 'string') this.#logProblem(origin, found);
     }
     const kept = new Set([...now.values()].flatMap(({ uids }) => uids));
     for (const [origin, { uids }] of before ?? [])
       for (const uid of uids) if (!kept.has(uid)) this.#stop(uid, this.#afterEdit(origin, ctx));
     this.#known.set(source, now);
+  }
+
+  #ignoredFiles(parsed: readonly Parsed[]): readonly string[] {
+    const duplicates = findDuplicates(
+      parsed.flatMap(({ origin, found }) =>
+        typeof found === 'string' ? [] : found.map((pod) => ({ path: origin, pod: keyOf(pod) })),
+      ),
+    );
+    recordDuplicates(this.#kubelet.sim.machine, duplicates);
+    return duplicates.flatMap(({ ignored }) => ignored);
   }
 
   /** The login that changed the file, or moved its folder, is a further cause. */
@@ -91,14 +113,14 @@ export class StaticPods {
     );
   }
 
-  #start(source: Source, manifests: Manifests, ctx: Context): Known {
+  #start(parsed: Parsed, isIgnored: boolean, ctx: Context): Known {
     const { sim, workers } = this.#kubelet;
-    const { origin, content } = manifests;
+    const { origin } = parsed;
     const span = sim.trace.start('sync', this.#afterEdit(origin, ctx), { verb: 'read', object: origin });
-    const found = podsOf(this.#kubelet, source, manifests);
+    const found = isIgnored ? [] : parsed.found;
     if (typeof found === 'string') {
       sim.trace.end(span, { ...manifestRead({ origin, pods: [], error: found }), code: 422 });
-      return { content, uids: [], problem: found };
+      return { ...parsed, isIgnored, uids: [] };
     }
     sim.trace.end(span, manifestRead({ origin, pods: found.map(({ metadata }) => metadata.name) }));
     for (const pod of found) {
@@ -109,7 +131,7 @@ export class StaticPods {
       this.#kubelet.sync(worker, span);
       sim.spawn(this.#createMirror(worker, span));
     }
-    return { content, uids: found.map(({ metadata }) => metadata.uid) };
+    return { ...parsed, isIgnored, uids: found.map(({ metadata }) => metadata.uid) };
   }
 
   #stop(uid: string, ctx: Context): void {

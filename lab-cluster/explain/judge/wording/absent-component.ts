@@ -1,4 +1,5 @@
 // The sentences and repairs for a kubelet or a component of the control plane that is down.
+import { listed } from '../../../base/text/phrases.ts';
 import { RELEASES } from '../../../api/shared/releases/release.ts';
 import { type Advice, safe } from '../../../base/text/repair-harm.ts';
 import { defineCauses } from '../diagnosis.ts';
@@ -84,7 +85,9 @@ export const componentCauses = defineCauses({
   }),
 });
 
-export function repairOf({ component, node, state }: ComponentTrouble): string {
+export function repairOf({ component, node, state, duplicates }: ComponentTrouble): string {
+  if (duplicates !== undefined)
+    return `Move backups out of the manifest folder on ${node}. The kubelet runs ${duplicates.used} instead of ${listed(duplicates.ignored)}, because they define the same pod`;
   const look =
     state === 'has no container'
       ? 'journalctl -u kubelet'

@@ -5,6 +5,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import type { Remedy } from '../../../base/text/remedy.ts';
 import { type Advice, type Harm, harmful, inCluster, NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
+import type { DuplicateManifests } from '../../../components/node/kubelet/duplicate-manifests.ts';
 import type { Mistake, Outcome } from '../../../manifests/application/model-types.ts';
 import { defineCauses, wordsOf } from '../diagnosis.ts';
 import type { ActiveFault, Finding } from '../question.ts';
@@ -37,6 +38,13 @@ export const remarkedCauses = defineCauses({
     state: 'may fail',
     because: fault.title,
     next: inCluster(fault.repair),
+  }),
+  duplicateManifests: ({ used, ignored }: DuplicateManifests) => ({
+    state: `ignores ${listed(ignored)}`,
+    because: `${used} defines a pod with the same name, and the kubelet runs only that one`,
+    next: inCluster(
+      'Keep one of these files, and move backups out of the folder. The kubelet reads files with any ending',
+    ),
   }),
   staleVariables: ({
     origin,
