@@ -6,7 +6,10 @@ import { toText } from '../../unix/bytes.ts';
 import { locate, statusesOf } from './observe-containers.ts';
 
 export type ContainerGap =
-  | { readonly type: 'assumed-user' | 'read-only-root' | 'idle-scheduler'; readonly image: string }
+  | {
+      readonly type: 'placeholder' | 'undescribed-tag' | 'assumed-user' | 'read-only-root' | 'idle-scheduler';
+      readonly image: string;
+    }
   /** `text`: what a simulated program lacks. */
   | { readonly type: 'feature'; readonly image: string; readonly text: string };
 
@@ -14,14 +17,17 @@ export function* gapsOf(kernel: Kernel, pod: Pod): Generator<ContainerGap> {
   for (const { containerID } of statusesOf(pod)) {
     const found = locate(kernel, pod, containerID);
     if (found === undefined) continue;
-    const { id, config, definition, program, argv, isProcess } = found.record;
+    const { id, config, definition, program, argv, isProcess, gaps } = found.record;
     const { image } = config;
     const facts = containerTable(found.machine).logs.get(id)?.unsimulated ?? [];
     const isPlaceholder = isProcess ? facts.some(({ type }) => type === 'placeholder') : program.isPlaceholder === true;
+    const isScheduler = argv[0]?.split('/').at(-1) === 'kube-scheduler';
+    if (isPlaceholder && !isScheduler && definition.operator === undefined) yield { type: 'placeholder', image };
+    else if (gaps.some(({ type }) => type === 'undescribed-tag')) yield { type: 'undescribed-tag', image };
     if (config.assumedUid !== undefined) yield { type: 'assumed-user', image };
     if (config.isRootReadOnly === true && isPlaceholder && definition.operator === undefined)
       yield { type: 'read-only-root', image };
-    if (isPlaceholder && argv[0]?.split('/').at(-1) === 'kube-scheduler') yield { type: 'idle-scheduler', image };
+    if (isPlaceholder && isScheduler) yield { type: 'idle-scheduler', image };
     const lacking = facts.find((fact) => fact.type === 'feature');
     if (lacking !== undefined) yield { type: 'feature', image, text: toText(lacking.text) };
   }

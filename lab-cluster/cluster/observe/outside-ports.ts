@@ -3,6 +3,7 @@ import type { Endpoints } from '../../api/core/endpoints/kind.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import { keyOf } from '../../api/shared/object/object.ts';
+import { parseDateMs } from '../../base/sim/parse-date.ts';
 import { type Planned, planPodRequest, planRequest } from '../../components/network/request.ts';
 import type { PacketSender } from '../../components/network/walk-types.ts';
 import type { PacketOrder } from '../../components/network/packet-walk-types.ts';
@@ -52,6 +53,28 @@ export function outsidePorts(parts: Parts): readonly Visit[] {
       return [{ service: keyOf(service), port, to: { address: planned.request.to, port: planned.request.port } }];
     }),
   );
+}
+
+/**
+ * The Service with this TCP port as a node port, or on a load balancer that has an address. If several load balancers
+ * have the port, the oldest one gets it.
+ */
+export function publishedPort(parts: Parts, port: number): Visit | undefined {
+  const matches = parts.store.listAt<Service>('services').flatMap((service) => {
+    const hasBalancer = service.spec.type === 'LoadBalancer' && (service.status.loadBalancer.ingress ?? []).length > 0;
+    return (service.spec.ports ?? [])
+      .filter((each) => each.protocol === 'TCP' && (each.nodePort === port || (hasBalancer && each.port === port)))
+      .map((each) => ({ service, each, createdMs: parseDateMs(service.metadata.creationTimestamp) }));
+  });
+  const [oldest] = matches.sort((a, b) => a.createdMs - b.createdMs);
+  if (oldest === undefined) return undefined;
+  const { service, each } = oldest;
+  const planned =
+    each.nodePort === port
+      ? planNodePort(parts, service, each.port)
+      : planRequest(fromOutside(parts, service), { port, nodeAddresses: nodeAddresses(parts) });
+  if (!planned.ok) return undefined;
+  return { service: keyOf(service), port: each.port, to: { address: planned.request.to, port: planned.request.port } };
 }
 
 /** A request from outside to a node port of the Service, at a node that answers there. */

@@ -1,12 +1,14 @@
 // Explains the commands and paths that tutorials expect and the computer lacks. Many tutorials assume a shell on the
 // control plane.
-import type { Service } from '../../api/core/service/types.ts';
 import { isInRange } from '../../base/sim/address.ts';
 import type { Machine } from '../../base/sim/machine.ts';
+import type { Visit } from '../../cluster/inputs/visits.ts';
+import { publishedPort } from '../../cluster/observe/outside-ports.ts';
 import { arpAnswers } from '../../components/network/arp.ts';
 import { LOCAL_RANGE } from '../../components/network/router.ts';
 import { baseCommands } from '../../components/node/images/base-commands.ts';
 import { loadPrograms } from '../../unix/load-programs.ts';
+import type { Process } from '../../unix/program.ts';
 import type { GapNotes } from '../../unix/system/gap-notes.ts';
 import { type ComputerLink, isUsersCluster, machinesOf } from './computer-link.ts';
 
@@ -53,18 +55,30 @@ export function noteOnAddress(link: ComputerLink, address: string): string | und
   return `MetalLB's address ${address} is outside the machines' network ${LOCAL_RANGE}, so only nodes and pods reach it. ${advice}`;
 }
 
-/** Docker Desktop opens node ports and the ports of load balancers on localhost. */
-export function noteOnLocalPort(link: ComputerLink, port: number): string | undefined {
-  const [node] = machinesOf(link)?.nodes ?? [];
-  if (node === undefined || !isUsersCluster(link)) return undefined;
-  for (const { metadata, spec } of link.cluster.parts.store.listAt<Service>('services')) {
-    const nodePort = spec.ports?.find(
-      (each) => each.nodePort === port || (spec.type === 'LoadBalancer' && each.port === port),
-    )?.nodePort;
-    if (nodePort !== undefined)
-      return `unlike Docker Desktop, this cluster does not open this port on localhost. For the Service ${metadata.name}, use ${node.address}:${nodePort}.`;
-  }
-  return undefined;
+/** A pipe or a file would swallow a note that comes only once. */
+export function showsErrors(process: Process | undefined): boolean {
+  const errors = process?.descriptors.get(2);
+  return errors?.isTerminal === true || errors?.isScriptOutput === true;
+}
+
+/**
+ * The Service that Docker Desktop would open on this port of localhost. Many courses rely on that. Lessons and exams
+ * teach what holds on every cluster, so they have no such ports.
+ */
+export function dockerDesktopPort(link: ComputerLink, port: number): Visit | undefined {
+  return machinesOf(link) === undefined || !isUsersCluster(link) ? undefined : publishedPort(link.cluster.parts, port);
+}
+
+export function noteOnOpenPort(port: number, { service, to }: Visit): string {
+  return `localhost:${port} leads to the Service ${nameIn(service)}, as on Docker Desktop. On most other clusters, you would use an address such as ${to.address}:${to.port}, or kubectl port-forward.`;
+}
+
+export function noteOnClosedPort({ service, to }: Visit): string {
+  return `unlike Docker Desktop, this cluster does not open this port on localhost. For the Service ${nameIn(service)}, use ${to.address}:${to.port}.`;
+}
+
+function nameIn(key: string): string {
+  return key.slice(key.indexOf('/') + 1);
 }
 
 /** The node on which the terminal's connections start. Undefined if they come from outside the cluster. */

@@ -1,6 +1,13 @@
 // The network of the user's computer. It has its own ports, and reaches the cluster as a client outside of it. No
 // packet leaves the simulation: a download is a request to the computer's owner.
-import { connectingNode, noteOnAddress, noteOnLocalPort } from './computer-gaps.ts';
+import {
+  connectingNode,
+  dockerDesktopPort,
+  noteOnAddress,
+  noteOnClosedPort,
+  noteOnOpenPort,
+  showsErrors,
+} from './computer-gaps.ts';
 import { CONNECTION_STREAM } from '../../api/shared/requests/session.ts';
 import { ClientSession, joinConnection } from '../../clients/kubectl/client-session.ts';
 import { type AnyVisit, type Visit, VISIT_REFUSED } from '../../cluster/inputs/visits.ts';
@@ -38,6 +45,7 @@ export class ComputerNetwork implements Network {
   readonly #sim: Sim;
   readonly #link: ComputerLink;
   readonly #open: ComputerLink['visit'];
+  #hasExplainedLocalhost = false;
 
   constructor(
     sim: Sim,
@@ -71,8 +79,9 @@ export class ComputerNetwork implements Network {
     const node = API_ADDRESS.startsWith(`${host}:`)
       ? machines?.controlPlane
       : machines?.nodes.find((each) => each.name === host);
-    if (node !== undefined)
-      return { code: 'NOERROR', records: type === 'A' ? [{ name, type, ttl: 0, data: node.address }] : [] };
+    if (node !== undefined) return replyWith(node.address, name, type);
+    // Courses give their Ingresses such names. Browsers, curl and most resolvers answer them without DNS (RFC 6761).
+    if (host.endsWith('.localhost')) return replyWith('127.0.0.1', name, type);
     const reply = answerPublicName({ name, type });
     if (reply.code !== 'NOERROR') recordUnknownName(this.#link, this.current?.(), host);
     return reply;
@@ -87,12 +96,10 @@ export class ComputerNetwork implements Network {
         ? yield* this.#visit({ to: this.tunnel?.(address, port) ?? this.#target(address, port) }, to)
         : { ok: false, error: 'ETIMEDOUT' };
     const own = protocol === 'udp' ? this.#own.udp : this.#own;
-    const service =
-      protocol === 'udp' || own.isListening(port) ? undefined : (this.#mapped(port) ?? this.#link.serviceAt?.(port));
-    if (service !== undefined) return yield* this.#visit(service, to);
     if (protocol === 'tcp' && !own.isListening(port)) {
+      const service = this.#mapped(port) ?? this.#link.serviceAt?.(port) ?? (yield* this.#published(port));
+      if (service !== undefined) return yield* this.#visit(service, to);
       recordClosedPort(this.#link, this.current?.(), port);
-      yield* this.#print(noteOnLocalPort(this.#link, port));
     }
     return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
   }
@@ -132,6 +139,21 @@ export class ComputerNetwork implements Network {
     return to && { to };
   }
 
+  /** Opens the ports of Services as Docker Desktop does. minikube and kind don't, so their users get advice instead. */
+  *#published(port: number): Task<Visit | undefined> {
+    const visit = dockerDesktopPort(this.#link, port);
+    if (visit === undefined) return undefined;
+    if (machinesOf(this.#link)?.local !== undefined) {
+      yield* this.#print(noteOnClosedPort(visit));
+      return undefined;
+    }
+    if (!this.#hasExplainedLocalhost && showsErrors(this.current?.())) {
+      this.#hasExplainedLocalhost = true;
+      yield* this.#print(noteOnOpenPort(port, visit));
+    }
+    return visit;
+  }
+
   *#visit(visit: AnyVisit, to: Bytes): Task<Attempt<Connection>> {
     const session = new ClientSession((receiver) => this.#open(visit, receiver), [CONNECTION_STREAM]);
     const answer = yield* session.answer.wait();
@@ -148,6 +170,10 @@ export class ComputerNetwork implements Network {
     this.#sim.spawn(joinConnection(session, CONNECTION_STREAM, far));
     return { ok: true, value: near };
   }
+}
+
+function replyWith(address: string, name: Bytes, type: string): DnsReply {
+  return { code: 'NOERROR', records: type === 'A' ? [{ name, type, ttl: 0, data: address }] : [] };
 }
 
 function* refuseDownload(): Task<DownloadResult> {

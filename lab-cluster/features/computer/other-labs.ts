@@ -13,6 +13,7 @@ import type { StoreObserver } from '../../cluster/observe/observe-store.ts';
 import { hasNoEnforcingNode } from '../../cluster/wiring/policy-enforcement.ts';
 import { toBytes } from '../../unix/bytes.ts';
 import type { Tool } from '../../unix/tool.ts';
+import { showsErrors } from './computer-gaps.ts';
 import { type ComputerLink, isUsersCluster, machinesOf } from './computer-link.ts';
 import { estimateNotes } from './estimate-notes.ts';
 import { newPodNotes } from './pod-notes.ts';
@@ -79,9 +80,7 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
         notes.add(IGNORED_POLICY);
       if (rejections.some((text) => NEEDS_IPV6.test(text))) notes.add(ONLY_IPV4);
       for (const note of estimateNotes(process.argv, written, store)) notes.add(note);
-      // A pipe or a file would swallow a note that comes only once.
-      const errors = process.descriptors.get(2);
-      const ofPods = errors?.isTerminal === true || errors?.isScriptOutput === true ? newPodNotes(link.cluster) : [];
+      const ofPods = showsErrors(process) ? newPodNotes(link.cluster) : [];
       for (const note of [...[...notes].slice(0, MAX_NOTES), ...ofPods])
         yield* process.complain(toBytes(`kubelab: ${note}\n`));
       return code;

@@ -26,7 +26,8 @@ test.each([
   [`hook image: node:22, command: [node, -e, "require('https').request('https://db')"]`, 'https'],
 ])('gives one note for the Deployment %s', (manifest, text) => {
   start(own, `Deployment ${manifest}, replicas: 2`);
-  expect(notes().split('\n')).toEqual([expect.stringContaining(text), '']);
+  const lines = notes().split('\n');
+  expect(lines.filter((line) => !line.includes('a placeholder runs for'))).toEqual([expect.stringContaining(text), '']);
   own.run('sleep 30');
   expect(notes()).toBe('');
 });
@@ -35,10 +36,25 @@ test('gives no note for ordinary pods', () => {
   start(
     own,
     'Pod web',
-    'Pod unknown image: acme/d:1',
-    'Pod sure image: acme/d:1, securityContext: {runAsNonRoot: true, runAsUser: 7}',
+    'Pod script image: acme/d:1, sh: sleep 900',
+    'Pod sure image: acme/d:1, sh: sleep 900, securityContext: {runAsNonRoot: true, runAsUser: 7}',
   );
   expect(notes()).toBe('');
+});
+
+test('says once for each image that a placeholder runs, and how to describe the image', () => {
+  const { stdout, stderr } = own.run(
+    'kubectl create deployment demo --image=teacher/demo:v3; kubectl rollout status deployment demo; kubectl get pods',
+  );
+  expect(stdout).not.toContain('placeholder');
+  expect(stderr).toMatch(/^kubelab: a placeholder runs for teacher\/demo:v3\..*\.kubelab\/images\/.*\n$/);
+  start(own, 'Pod again image: teacher/demo:v3', 'Pod newer image: teacher/demo:v4');
+  expect(notes()).toContain('a placeholder runs for teacher/demo:v4.');
+});
+
+test.each(['managed', 'kubeadm', 'cka'])('the pods of the preset %s cause no note', (preset) => {
+  const runner = new ScriptRunner(bootedCluster({ preset, workers: 1, addons: true }), { clusterOptions: {} });
+  expect(runner.run('sleep 30; kubectl get pods -A').stderr).toBe('');
 });
 
 test('keeps a note out of pipes, files and lessons, and sends no request for it', () => {

@@ -5,6 +5,10 @@ import { listed } from '../../base/text/phrases.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { type ContainerGap, gapsOf } from '../../cluster/observe/observe-gaps.ts';
 
+const DESCRIBE = 'To simulate an image, describe it in .kubelab/images/ (see docs/reference/image-files.md).';
+
+const MAX_NAMED_IMAGES = 10;
+
 const noted = new WeakMap<Cluster, Set<string>>();
 
 /** The notes that this cluster has not had yet. A chart can bring many images, so they share a note. */
@@ -23,11 +27,16 @@ export function* newPodNotes(cluster: Cluster): Generator<string> {
       groups.set(topic, group);
     }
   }
-  for (const { gap, pod, images } of groups.values()) yield noteOn(gap, pod.metadata.name, listed(images));
+  for (const { gap, pod, images } of groups.values())
+    yield noteOn(gap, pod.metadata.name, listed(images, MAX_NAMED_IMAGES));
 }
 
 function noteOn(gap: ContainerGap, pod: string, images: string): string {
   switch (gap.type) {
+    case 'placeholder':
+      return `a placeholder runs for ${images}. It's assumed to work, even where the real program would fail. ${DESCRIBE}`;
+    case 'undescribed-tag':
+      return `no image file describes the tag of ${images}. It's assumed to work like the other tags, even if the real one fails. ${DESCRIBE}`;
     case 'assumed-user':
       return `runAsNonRoot is only assumed to pass for ${images}. A real kubelet rejects an image whose user is root or a name. To be sure, set runAsUser.`;
     case 'read-only-root':

@@ -25,7 +25,7 @@ sleep 30
 [ "$(kubectl exec site -c web -- sh -c 'echo $CPU $(cat /facts/cpu)')" = '70 70' ] || fail 'the resources of another container'
 kubectl describe pod typo | grep -q 'container frist not found' || fail 'the resources of a missing container'
 kubectl exec site -c web -- df -h /host 2>&1 | grep 'whole disk' || fail 'the disk of a hostPath volume'
-curl -s "$(curl -s localhost:31000 2>&1 | grep -o '10[0-9.]*:31000')" | grep -q 'Welcome to nginx' || fail 'a node port on localhost'
+curl -s localhost:31000 | grep -q 'Welcome to nginx' || fail 'a node port on localhost'
 [ -z "$(curl -s localhost:31001 2>&1)" ] || fail 'a port of no Service'
 kubectl exec metrics -- wget -qO- localhost:9090/graph | grep -q 'without its web pages' || fail 'the pages of Prometheus'
 
