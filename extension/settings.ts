@@ -4,10 +4,13 @@ import {
   type Analogy,
   COMPARISON_NOTE,
   DEFAULT_PRESET,
+  MAX_NODE_CPUS,
+  MAX_NODE_MEMORY_GI,
   NEWEST_RELEASE,
   presets,
   RELEASES,
   releaseTitle,
+  USUAL_NODE_SIZE,
 } from '../lab-cluster/index.ts';
 import { analogies, analogyLabels } from '../webview/lesson/protocol.ts';
 
@@ -26,6 +29,20 @@ export const settings = {
     maximum: 200,
     description:
       'An autoscaler adds worker nodes when pods do not fit, up to this number. With 0, the number of nodes stays the same.',
+  },
+  'kubelab.nodeCpus': {
+    type: 'integer',
+    default: USUAL_NODE_SIZE.nodeCpus,
+    minimum: 1,
+    maximum: MAX_NODE_CPUS,
+    description: 'Number of CPUs of each node in a new cluster.',
+  },
+  'kubelab.nodeMemoryGi': {
+    type: 'number',
+    default: USUAL_NODE_SIZE.nodeMemoryGi,
+    minimum: 1,
+    maximum: MAX_NODE_MEMORY_GI,
+    description: 'Memory of each node in a new cluster, in GiB.',
   },
   'kubelab.kubernetes': {
     type: 'string',

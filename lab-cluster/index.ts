@@ -24,6 +24,17 @@ export {
   TOO_LARGE,
 } from './components/apiserver/webhooks/dial.ts';
 export type { StoredChange } from './cluster/observe/observe-store.ts';
+export {
+  isNodeCpus,
+  isNodeMemoryGi,
+  MAX_NODE_CPUS,
+  MAX_NODE_MEMORY_GI,
+  memoryGiIn,
+  memoryQuantity,
+  type NodeSize,
+  nodeSizeIn,
+  USUAL_NODE_SIZE,
+} from './components/node/node-size.ts';
 export type { Preset } from './cluster/presets/preset.ts';
 export { workerName } from './cluster/wiring/machines.ts';
 export { DEFAULT_PRESET, defaultWorkers, presetNamed, presets } from './cluster/presets/registry.ts';

@@ -1,6 +1,6 @@
 // Opens the image file of an image that the simulation does not know, and writes a first draft if there is none.
 import type { App } from '../app.ts';
-import { IMAGE_FOLDER } from '../lab/user-images.ts';
+import { IMAGE_FOLDER } from '../../lab-cluster/manifests/project/project-root.ts';
 import { vscode } from '../vscode.ts';
 
 export async function describeImage(app: App, image: string): Promise<void> {

@@ -8,6 +8,7 @@ import {
   gateWarnings,
   type ImageDefinition,
   presetNamed,
+  USUAL_NODE_SIZE,
 } from '../../lab-cluster/index.ts';
 import { showInformation, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
@@ -140,6 +141,8 @@ function options(): LabOptions {
   const preset = presetNamed(readSetting(configuration, 'kubelab.preset')) ?? DEFAULT_PRESET;
   const workers = configuration.inspect('kubelab.workers');
   const hasOwnSize = (workers?.workspaceValue ?? workers?.globalValue) !== undefined;
+  const nodeCpus = readSetting(configuration, 'kubelab.nodeCpus');
+  const nodeMemoryGi = readSetting(configuration, 'kubelab.nodeMemoryGi');
   return {
     seed: readSetting(configuration, 'kubelab.seed'),
     // kubectl and other tools compute the ages of objects from the real clock.
@@ -148,6 +151,9 @@ function options(): LabOptions {
     ...(readSetting(configuration, 'kubelab.maxWorkers') === 0
       ? {}
       : { maxWorkers: readSetting(configuration, 'kubelab.maxWorkers') }),
+    // A cluster of the usual size saves none, so these would look like a changed setting.
+    ...(nodeCpus !== USUAL_NODE_SIZE.nodeCpus && { nodeCpus }),
+    ...(nodeMemoryGi !== USUAL_NODE_SIZE.nodeMemoryGi && { nodeMemoryGi }),
     preset: preset.name,
     runtime: readSetting(configuration, 'kubelab.runtime'),
     ...(readSetting(configuration, 'kubelab.etcdMembers') > 0 && {

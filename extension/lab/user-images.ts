@@ -2,12 +2,12 @@
 // trusts these.
 import { decodeText, EncodingError } from '../../lab-cluster/base/text/file-text.ts';
 import type { ImageDefinition } from '../../lab-cluster/index.ts';
+import { IMAGE_FOLDER } from '../../lab-cluster/manifests/project/project-root.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { textOf } from './errors.ts';
 import { loadImageReader } from './load-image-reader.ts';
 
-export const IMAGE_FOLDER = '.kubelab/images';
 const FILES = `${IMAGE_FOLDER}/*.{yaml,yml}`;
 const MAX_FILES = 1_000;
 

@@ -19,6 +19,8 @@ import {
   DEFAULT_PRESET,
   DEFAULT_RUNTIME,
   isRuntimeName,
+  type NodeSize,
+  nodeSizeIn,
   defaultWorkers,
   presetNamed,
   workerName,
@@ -37,6 +39,7 @@ import {
 import type { DownloadFlags } from '../host/node/downloads/node-downloads.ts';
 import { DOWNLOAD_FLAGS, downloadArguments } from './download-arguments.ts';
 import { DRAW_FLAGS, type DrawArguments, drawArguments } from './draw-arguments.ts';
+import { NODE_SIZE_FLAGS, nodeSizeArguments } from './node-size-arguments.ts';
 import { podLimitProblem } from './pod-limit-argument.ts';
 import { keyOf } from './project-request.ts';
 import { MAX_NODES, OVERVIEW, USAGE } from './usage.ts';
@@ -44,7 +47,7 @@ import { type SessionArguments, sessionArguments } from './session-arguments.ts'
 import { expandPath, expandPattern } from './user-paths.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
 
-export interface RunArguments extends SourceArguments {
+export interface RunArguments extends SourceArguments, NodeSize {
   readonly command: 'run';
   readonly until: string | undefined;
   /** The node that loses its power. */
@@ -77,7 +80,7 @@ export interface TryArguments extends Omit<RunArguments, 'command'> {
   readonly downloads: DownloadFlags;
 }
 
-export interface ServeArguments extends ReleaseChoice {
+export interface ServeArguments extends ReleaseChoice, NodeSize {
   readonly command: 'serve';
   readonly port: number;
   /** Undefined: etcd has no port. */
@@ -176,6 +179,7 @@ const RUN_FLAGS = [
   '--seed',
   '--nodes',
   '--max-nodes',
+  ...NODE_SIZE_FLAGS,
   '--pod-limit',
   '--etcd-members',
   '--preset',
@@ -206,6 +210,7 @@ const VALUE_FLAGS = {
     '--preset',
     '--files',
     '--nodes',
+    ...NODE_SIZE_FLAGS,
     '--seed',
     '--runtime',
     '--images',
@@ -226,6 +231,7 @@ const VALUE_FLAGS = {
     '--kubeconfig',
     '--nodes',
     '--max-nodes',
+    ...NODE_SIZE_FLAGS,
     '--pod-limit',
     '--etcd-members',
     '--preset',
@@ -253,6 +259,7 @@ const SWITCHES: Partial<Record<Command, readonly string[]>> = {
 const SET_BY_A_SESSION = [
   '--nodes',
   '--max-nodes',
+  ...NODE_SIZE_FLAGS,
   '--pod-limit',
   '--preset',
   '--runtime',
@@ -380,7 +387,9 @@ function parse(command: Command, rest: readonly string[]): Parsed {
     return `--etcd-members takes 1, 3 or 5, not "${values.get('--etcd-members')}"`;
   const runtime = values.get('--runtime') ?? DEFAULT_RUNTIME;
   if (!isRuntimeName(runtime)) return `--runtime takes ${runtimeNames.join(', ')}, not "${runtime}"`;
-  const common = { seed, nodes, runtime, ...choice };
+  const size = nodeSizeArguments(values);
+  if (typeof size === 'string') return size;
+  const common = { seed, nodes, runtime, ...size, ...choice };
   const downloads = downloadArguments(line, values);
   if (typeof downloads === 'string') return downloads;
   if (command === 'try') return tryArguments(sources, { ...line, values }, common, downloads);
@@ -389,7 +398,7 @@ function parse(command: Command, rest: readonly string[]): Parsed {
 }
 
 /** What a command needs to create a cluster. */
-interface NewCluster extends ReleaseChoice {
+interface NewCluster extends ReleaseChoice, NodeSize {
   readonly seed: number;
   readonly nodes: number;
   readonly runtime: RuntimeName;
@@ -398,7 +407,7 @@ interface NewCluster extends ReleaseChoice {
 function runArguments(
   sources: SourceArguments,
   values: Values,
-  { seed, nodes, runtime }: NewCluster,
+  { seed, nodes, runtime, ...others }: NewCluster,
 ): RunArguments | string {
   if (sources.files.length === 0) return 'name at least one manifest file, or - for standard input';
   const fail = values.get('--fail');
@@ -414,6 +423,7 @@ function runArguments(
     fail,
     seed,
     nodes,
+    ...nodeSizeIn(others),
     maxNodes: maxNodesOf(values),
     podLimit: wholeNumber(values.get('--pod-limit') ?? ''),
     etcdMembers: wholeNumber(values.get('--etcd-members') ?? ''),
@@ -504,7 +514,7 @@ function checkArguments(sources: SourceArguments, values: Values): Parsed {
 function serveArguments(
   files: readonly string[],
   values: Values,
-  { seed, nodes, runtime, ...choice }: NewCluster,
+  { seed, nodes, runtime, ...others }: NewCluster,
 ): Parsed {
   if (files.length > 0) return `serve takes no files: "${files[0]}"`;
   const port = wholeNumber(values.get('--port') ?? '0');
@@ -529,7 +539,7 @@ function serveArguments(
   if (typeof settled === 'string') return `a session has the settings of its cluster: leave out ${settled}`;
   return {
     command: 'serve',
-    ...choice,
+    ...others,
     session: values.get('--session'),
     importFile: values.get('--import'),
     historyMegabytes,

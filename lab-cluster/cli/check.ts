@@ -33,7 +33,7 @@ export function check(args: CheckArguments, output: Output, cluster?: ClusterObj
   for (const hint of ignored.flatMap((name) => unknownNameHint(name) ?? [])) output.err(`warning: --ignore: ${hint}`);
   const schemas = args.schemas === undefined ? undefined : schemasAt(args.schemas);
   const project = readNamedProject(args, { definitions: new Definitions(schemas), readsOwners: true, skipsOtherFiles });
-  const images = catalogueOf(project, args.images, output);
+  const images = catalogueOf(project, args, output);
   if (images === undefined) return 1;
   const {
     findings: found,

@@ -51,7 +51,7 @@ function drawFiles(args: DrawArguments, output: Output): 0 | 1 {
   for (const hint of ignored.flatMap((name) => unknownNameHint(name) ?? [])) output.err(`warning: --ignore: ${hint}`);
   const project = readNamedProject(args);
   const { namespace } = project;
-  const images = catalogueOf(project, args.images, output);
+  const images = catalogueOf(project, args, output);
   if (images === undefined) return 1;
   if (project.errors.length > 0) return fail(...project.errors);
   const inputs = partsOf(project.applications).flatMap((part) => ('text' in part ? [part.path] : part.rendered.paths));

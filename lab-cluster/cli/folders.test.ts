@@ -1,12 +1,12 @@
 // Tests how the command reads folders of images, lessons and submissions, and what it says about the modes of a data
 // directory.
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { needsUnix } from '../testing/skip.ts';
 import { modeWarnings } from './access-warnings.ts';
-import { readImageFolder } from './image-folder.ts';
+import { readImageFolder, readUserImages } from './image-folder.ts';
 import { folderOf, readFolder, readSubmitted } from './lesson-folder.ts';
 
 const folders: string[] = [];
@@ -26,6 +26,38 @@ test('a folder of images must exist and have small YAML files', () => {
   expect(() => readImageFolder(folderWith({ 'a.txt': '' }))).toThrow(': no file there ends in .yaml or .yml');
   expect(() => readImageFolder(path.join(folderWith({}), 'none'))).toThrow('none cannot be read: ENOENT');
   expect(() => readImageFolder(folderWith({ 'a.yml': ' '.repeat(1_000_001) }))).toThrow(/a\.yml: larger than 1 MB$/);
+});
+
+const imageFile = (page: string): string => `image: teacher/demo\nports: [80]\npage: ${page}\n`;
+
+test("a project's image files are read for any path in it, and those of --images come later", () => {
+  const top = folderWith({ '.git/HEAD': '', '.kubelab/images/a.yaml': imageFile('own'), 'labs/one/pod.yaml': '' });
+  const pages = (given: string | undefined, file: string): unknown =>
+    readUserImages(given, [path.join(top, file)]).map(({ page }) => page?.trim());
+  expect([pages(undefined, '.'), pages(undefined, 'labs/one/pod.yaml')]).toEqual([['own'], ['own']]);
+  expect(pages(folderWith({ 'a.yaml': imageFile('given') }), 'labs')).toEqual(['own', 'given']);
+});
+
+test('image files above the project are not read, and an empty folder is no error', () => {
+  const top = folderWith({
+    '.kubelab/images/a.yaml': imageFile('outer'),
+    'first/.git/HEAD': '',
+    'second/.kubelab/images/README.md': '',
+  });
+  for (const name of ['first', 'second']) expect(readUserImages(undefined, [path.join(top, name)])).toEqual([]);
+});
+
+test("a mistake in a project's image file is an error that names the file", () => {
+  const top = folderWith({ '.kubelab/images/a.yaml': 'image: teacher/demo\nprots: [80]\n' });
+  expect(() => readUserImages(undefined, [top])).toThrow(/a\.yaml: .*prots/);
+});
+
+test("a link to a project's image files is followed only with --images", () => {
+  const top = folderWith({ '.kubelab/config.yaml': '' });
+  const link = path.join(top, '.kubelab/images');
+  symlinkSync(folderWith({ 'a.yaml': imageFile('linked') }), link, 'junction');
+  expect(() => readUserImages(undefined, [top])).toThrow('images is a link');
+  expect(readUserImages(link, [top])).toHaveLength(1);
 });
 
 test('only the submission for a milestone keeps its .env files', () => {

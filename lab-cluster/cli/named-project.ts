@@ -6,7 +6,7 @@ import type { Part, Project, ProjectRequest, RenderedPart } from '../manifests/p
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { ImageCatalogue } from '../index.ts';
-import { readImageFolder } from './image-folder.ts';
+import { readUserImages } from './image-folder.ts';
 import { type NamedRequest, requestOf } from './project-request.ts';
 
 export type NamedProject = Project & Pick<NamedRequest, 'shown'>;
@@ -31,15 +31,16 @@ export function sourcesAmong(parts: readonly Part[], { shown }: NamedProject): r
 }
 
 /**
- * The image files of `folder`, and the images that the project builds. Prints the errors of the files, and then returns
+ * The user's image files, and the images that the project builds. Prints the errors of the files, and then returns
  * undefined.
  */
-export function catalogueOf(project: Project, folder: string | undefined, output: Output): ImageCatalogue | undefined {
+export function catalogueOf(
+  project: Project,
+  args: SourceArguments & { readonly images: string | undefined },
+  output: Output,
+): ImageCatalogue | undefined {
   try {
-    return new ImageCatalogue([
-      ...(folder === undefined ? [] : readImageFolder(folder)),
-      ...project.images().definitions(),
-    ]);
+    return new ImageCatalogue([...readUserImages(args.images, args.files), ...project.images().definitions()]);
   } catch (error) {
     output.err(`error: ${expectedMessage(error)}`);
     return undefined;

@@ -2,9 +2,16 @@
 // files.
 import { expectedMessage } from '../base/text/internal-error.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import { type Cluster, type ClusterOptions, failureLines, historyLimits, type ImageDefinition } from '../index.ts';
+import {
+  type Cluster,
+  type ClusterOptions,
+  failureLines,
+  historyLimits,
+  type ImageDefinition,
+  nodeSizeIn,
+} from '../index.ts';
 import type { RunArguments, TryArguments } from './arguments.ts';
-import { readImageFolder } from './image-folder.ts';
+import { readUserImages } from './image-folder.ts';
 import { checkOutput, type OutputFile } from './output-file.ts';
 
 type RunFlags = Omit<RunArguments, 'command'>;
@@ -18,6 +25,7 @@ export function clusterOptionsOf(args: RunFlags, images: Prepared['images']): Cl
   return {
     seed: args.seed,
     workers: args.nodes,
+    ...nodeSizeIn(args),
     preset: args.preset,
     runtime: args.runtime,
     images,
@@ -47,7 +55,7 @@ export function prepareRun(args: RunFlags): Prepared {
   return {
     trace: tracePath === undefined ? undefined : checkOutput(tracePath, 'trace', inputs),
     sequence: sequencePath === undefined ? undefined : checkOutput(sequencePath, 'svg', inputs),
-    images: images === undefined ? [] : readImageFolder(images),
+    images: readUserImages(images, files),
   };
 }
 

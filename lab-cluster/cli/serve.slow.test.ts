@@ -178,7 +178,7 @@ describe('kubelab serve', () => {
 
   test('continues a saved cluster with its certificates, objects and clock', async () => {
     const data = path.join(folder, 'data');
-    const first = new Served('--data', data, '--nodes', '2', '--seed', '3');
+    const first = new Served('--data', data, '--nodes', '2', '--seed', '3', '--node-memory', '1500Mi');
     const { kubeconfig } = await first.ready();
     const made = await request(kubeconfig, 'POST', CONFIG_MAPS, configMap('kept'));
     expect(made.code).toBe(201);
@@ -194,7 +194,11 @@ describe('kubelab serve', () => {
     writeFileSync(again, before);
     const found = await request(again, 'GET', `${CONFIG_MAPS}/kept`);
     expect(found.body.metadata.uid).toBe(made.body.metadata.uid);
-    expect(((await request(again, 'GET', '/api/v1/nodes')).body as unknown as ObjectList).items).toHaveLength(2);
+    const sized = { status: { capacity: { cpu: '4', memory: '1500Mi' } } };
+    expect(((await request(again, 'GET', '/api/v1/nodes')).body as unknown as ObjectList).items).toMatchObject([
+      sized,
+      sized,
+    ]);
     const held = new Served('--data', data);
     expect(await held.code).toBe(1);
     expect(held.err).toEqual([`error: the data directory ${data} is held by process ${process.pid}`]);
@@ -202,6 +206,9 @@ describe('kubelab serve', () => {
     const other = new Served('--data', data, '--seed', '4');
     expect(await other.code).toBe(1);
     expect(other.err[0]).toContain('has a saved cluster of 2 nodes with seed 3');
+    const larger = new Served('--data', data, '--node-cpus', '8');
+    expect(await larger.code).toBe(1);
+    expect(larger.err[0]).toContain('whose nodes have 4 CPUs and 1500Mi');
   });
 
   test('does not set the date back when it continues a cluster that ran faster than real time', async () => {

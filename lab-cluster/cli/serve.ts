@@ -19,6 +19,10 @@ import {
   defaultWorkers,
   DEFAULT_RUNTIME,
   releaseToInstall,
+  memoryQuantity,
+  type NodeSize,
+  nodeSizeIn,
+  USUAL_NODE_SIZE,
 } from '../index.ts';
 import { keyWarning, modeWarnings, PLAIN_ETCD_WARNING, refusedCallWarning } from './access-warnings.ts';
 import type { ServeArguments } from './arguments.ts';
@@ -27,7 +31,8 @@ import { certificatesIn, flushCertificates, STATE_FILE } from '../host/node/disk
 import { holdDirectory, isHeld } from '../host/node/disk/directory-lock.ts';
 import { loadEtcdPorts } from '../host/node/grpc/load-ports.ts';
 import type { EtcdPorts } from '../host/node/grpc/ports.ts';
-import { readImageFolder } from './image-folder.ts';
+import { counted } from '../base/text/phrases.ts';
+import { readUserImages } from './image-folder.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { listenLocally } from '../host/node/ports/local-port.ts';
 import { callLoopback } from '../host/node/ports/loopback-call.ts';
@@ -123,7 +128,7 @@ async function serveIn(
   output: Output,
   { end, ended, noteLeftover }: Ending,
 ): Promise<0 | Error> {
-  const images = args.images === undefined ? [] : readImageFolder(args.images);
+  const images = readUserImages(args.images, ['.']);
   const useStartFiles = await readStartFiles(args, output);
   const complain = (problem: string): void => output.err(`warning: ${problem}`);
   const stateFile = path.join(dir, STATE_FILE);
@@ -277,7 +282,11 @@ function startOptions(
 }
 
 /** For a saved cluster, throws if the arguments ask for other values. */
-function settingsOf(args: ServeArguments, saved: SavedCluster | undefined, dir: string): Required<StateHead> {
+function settingsOf(
+  args: ServeArguments,
+  saved: SavedCluster | undefined,
+  dir: string,
+): StateHead & Required<Pick<StateHead, 'preset' | 'runtime'>> {
   if (saved !== undefined && args.session !== undefined)
     throw new Error(
       `${dir} has a saved cluster, which the session would replace: leave out --session, or use another directory`,
@@ -297,7 +306,19 @@ function settingsOf(args: ServeArguments, saved: SavedCluster | undefined, dir: 
     throw new Error(
       `${dir} has a saved cluster with the runtime ${savedRuntime}: leave out --runtime, or use another directory`,
     );
-  return { seed, nodes, preset, runtime };
+  return { seed, nodes, preset, runtime, ...nodeSizeOf(args, saved, dir) };
+}
+
+function nodeSizeOf(args: ServeArguments, saved: SavedCluster | undefined, dir: string): NodeSize {
+  if (saved === undefined) return nodeSizeIn(args);
+  const kept = { ...USUAL_NODE_SIZE, ...nodeSizeIn(saved) };
+  const wanted = { ...kept, ...nodeSizeIn(args) };
+  if (wanted.nodeCpus !== kept.nodeCpus || wanted.nodeMemoryGi !== kept.nodeMemoryGi)
+    throw new Error(
+      `${dir} has a saved cluster whose nodes have ${counted(kept.nodeCpus, 'CPU')} and ${memoryQuantity(kept.nodeMemoryGi)}: ` +
+        'leave out --node-cpus and --node-memory, or use another directory',
+    );
+  return nodeSizeIn(saved);
 }
 
 interface Listeners {

@@ -7,7 +7,14 @@ import { createSecret } from '../host/node/platform.ts';
 import type { Screen } from '../host/node/shell-streams.ts';
 import type { Platform } from '../host/pace.ts';
 import type { LabMethods } from '../host/protocol.ts';
-import type { FileUpdate, ReleaseChoice, TerminalAnswer, TerminalChange, TerminalQuestion } from '../index.ts';
+import type {
+  FileUpdate,
+  NodeSize,
+  ReleaseChoice,
+  TerminalAnswer,
+  TerminalChange,
+  TerminalQuestion,
+} from '../index.ts';
 import { clusterStopped } from '../base/text/internal-error.ts';
 import { commandDownload } from './downloads.ts';
 
@@ -16,6 +23,7 @@ const FOLDER = { key: 'files', name: 'workspace' };
 
 export interface ShellStart {
   readonly cluster: ReleaseChoice &
+    NodeSize &
     Required<Pick<LabMethods['start']['params'], 'seed' | 'preset' | 'runtime' | 'workers' | 'images'>>;
   readonly files: readonly FileUpdate[];
   readonly downloads: DownloadFlags;

@@ -55,6 +55,25 @@ describe('a script', () => {
     expect(readdirSync(folder).sort()).toEqual(['.git', 'deep', 'nodes.sh', 'outside']);
   });
 
+  test('gets nodes of the chosen size', async () => {
+    const script = written('size.sh', 'kubectl get node node-1 -o jsonpath={.status.capacity}; ssh node-1 nproc');
+    const { stdout } = await kubelab([script, '--node-cpus', '2', '--node-memory', '1.5Gi']);
+    expect(stdout).toMatch(/"cpu":"2".*"memory":"1536Mi".*\}2\n$/);
+  });
+
+  test("runs the images that the course's repository describes, also from one of its labs", async () => {
+    written('course/.git/HEAD', '');
+    written('course/.kubelab/images/demo.yaml', 'image: teacher/demo\nports: [80]\npage: Described\n');
+    const script = written(
+      'course/labs/one/run.sh',
+      'kubectl run demo --image=teacher/demo; sleep 30; kubectl exec demo -- curl -s localhost',
+    );
+    expect(await kubelab([script, '--files', path.dirname(script)])).toMatchObject({
+      stdout: expect.stringContaining('Described'),
+      stderr: '',
+    });
+  });
+
   test('names the flag that allows downloads, and rejects wrong addresses', async () => {
     const script = written('download.sh', 'kubectl apply -f https://files.test/a.yaml');
     expect((await kubelab([script])).stderr).toContain(

@@ -12,11 +12,12 @@ import {
   chosenRelease,
   createCluster,
   historyLimits,
+  nodeSizeIn,
   ScriptRunner,
 } from '../index.ts';
 import type { ShellArguments } from './arguments.ts';
 import { commandDownload } from './downloads.ts';
-import { readImageFolder } from './image-folder.ts';
+import { readUserImages } from './image-folder.ts';
 import { readShellFiles } from './shell-files.ts';
 import { runSession, type ShellStart } from './shell-session.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
@@ -33,11 +34,11 @@ export async function shell(
   try {
     const { seed, preset, runtime, nodes } = args;
     for (const warning of newClusterWarnings(args)) output.err(`warning: ${warning}`);
-    const images = args.images === undefined ? [] : readImageFolder(args.images);
+    const images = readUserImages(args.images, [args.files ?? '.']);
     const files =
       args.files === undefined ? [] : readShellFiles(args.files, (problem) => output.err(`warning: ${problem}`));
     const start = {
-      cluster: { seed, preset, runtime, workers: nodes, images, ...choiceOrUsual(args) },
+      cluster: { seed, preset, runtime, workers: nodes, images, ...nodeSizeIn(args), ...choiceOrUsual(args) },
       files,
       downloads: args.downloads,
     };

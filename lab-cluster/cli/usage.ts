@@ -5,7 +5,15 @@ import { TEST_USAGE } from '../features/cluster-commands/rehearsal-arguments.ts'
 import { MAX_DRAWN_OBJECTS } from '../manifests/validation/picture/drawn-objects.ts';
 import { WHAT_IF_USAGE } from '../features/cluster-commands/what-if-usage.ts';
 import { CLUSTER_USAGE } from '../features/cluster-commands/usage.ts';
-import { BASE_RELEASE, DEFAULT_POD_LIMIT, DEFAULT_PRESET, MAX_POD_LIMIT, NEWEST_RELEASE, presets } from '../index.ts';
+import {
+  BASE_RELEASE,
+  DEFAULT_POD_LIMIT,
+  DEFAULT_PRESET,
+  MAX_POD_LIMIT,
+  NEWEST_RELEASE,
+  presets,
+  USUAL_NODE_SIZE,
+} from '../index.ts';
 import { CONFIRM_USAGE } from '../features/cluster-commands/confirm.ts';
 import { EXPLAIN_USAGE } from '../features/cluster-commands/explain.ts';
 import { TRY_USAGE } from '../features/cluster-commands/try-usage.ts';
@@ -49,9 +57,12 @@ const PRESET_LINES = presets
   .map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`)
   .join('\n');
 
+const NODE_SIZE_LINES = `  --node-cpus N      the CPUs of each node in a new cluster (default ${USUAL_NODE_SIZE.nodeCpus})
+  --node-memory SIZE the memory of each of these nodes, such as 2Gi or 1500Mi (default ${USUAL_NODE_SIZE.nodeMemoryGi}Gi)`;
+
 const RUN_USAGE = `kubelab run FILE… [--until CONDITION] [--fail NODE] [--seed N] [--nodes N] [--max-nodes N] [--preset NAME]
   [--runtime NAME] [--pod-limit N] [--etcd-members N] [--images DIR] [--trace FILE] [--sequence FILE] [--all]
-  [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]
+  [--node-cpus N] [--node-memory SIZE] [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]
   ${RELEASE_SYNOPSIS}
 
 Applies manifests to a new simulated cluster, runs it until it has nothing left to do, and prints what each component did.
@@ -70,6 +81,7 @@ that has any of these.
   --fail NODE        then switch off this node, for example node-1, and show how the cluster replaces its pods
   --seed N           another seed gives another history; the same seed gives the same one (default 1)
   --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3, or 1 with the preset cka)
+${NODE_SIZE_LINES}
   --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N (default: it adds none)
   --pod-limit N      the most pods that the cluster accepts, with those of kube-system: up to ${MAX_POD_LIMIT} (default ${DEFAULT_POD_LIMIT}).
                      A higher limit needs 40 KB of Node's heap for each pod
@@ -77,7 +89,7 @@ that has any of these.
   --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}):
 ${PRESET_LINES}
   --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
-  --images DIR       folder with YAML files that describe your own container images (${manualReference('use/images')})
+  --images DIR       more image files, besides those in .kubelab/images, that describe your own images (${manualReference('use/images')})
   --trace FILE       write every step to FILE as JSON
   --sequence FILE    write a sequence diagram of the main steps to FILE as SVG
   --all              print every step with what it saw, decided and wrote. Without it, a terminal gets only the steps that
@@ -105,11 +117,12 @@ the pods. It lists what is deleted, rejected, unavailable or replaced, worst fir
   --ignore EFFECT:NAME  accept an effect that you intend, such as data-deleted:cache`;
 
 const FLAGS_OF_RUN = `It also takes these flags of "kubelab run": --until CONDITION, --fail NODE, --nodes N, --max-nodes N, --preset NAME,
---runtime NAME, --pod-limit N, --etcd-members N, --trace FILE and --sequence FILE. Without --nodes and --max-nodes, the nodes
-are as many and as large as the application needs. --until, --fail, --trace and --sequence do not work with --from.`;
+--node-cpus N, --node-memory SIZE, --runtime NAME, --pod-limit N, --etcd-members N, --trace FILE and --sequence FILE.
+Without --nodes and --max-nodes, the nodes are as many as the application needs, and as large unless you choose their size.
+--until, --fail, --trace and --sequence do not work with --from.`;
 
 const SHELL_USAGE = `kubelab shell [SCRIPT] [--preset NAME] [--files DIR] [--nodes N] [--seed N] [--runtime NAME] [--images DIR]
-  ${RELEASE_SYNOPSIS}
+  [--node-cpus N] [--node-memory SIZE] ${RELEASE_SYNOPSIS}
 
 Opens the simulated terminal on a new cluster: bash with kubectl, curl, and ssh to the nodes. No command runs on your computer.
 With SCRIPT, - or a pipe, it runs that script as fast as it can, for at most 2 simulated hours. Otherwise you type, until exit or Ctrl-D.
@@ -119,9 +132,10 @@ ${PRESET_LINES}
   --files DIR        copy the content of DIR into the working folder: at most 2000 files and folders, with 16 MB together.
                      Nothing is written back
   --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3, or 1 with the preset cka)
+${NODE_SIZE_LINES}
   --seed N           another seed gives another history (default 1)
   --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
-  --images DIR       folder with YAML files that describe your own container images (${manualReference('use/images')})
+  --images DIR       more image files, besides those in .kubelab/images, that describe your own images (${manualReference('use/images')})
 ${releaseUsage(21)}
 
 ${DOWNLOAD_USAGE}
@@ -130,7 +144,8 @@ Exits with the code of the script or the shell, with 124 if it has stopped the s
 
 const SERVE_USAGE = `kubelab serve [--port N] [--kubeconfig FILE] [--nodes N] [--max-nodes N] [--preset NAME] [--runtime NAME] [--speed X|max]
   [--seed N] [--data DIR] [--images DIR] [--audit-log FILE] [--session FILE] [--import FILE] [--history MB] [--etcd-members N] [--etcd-port N] [--etcd-quota-bytes N]
-  [--etcd-tls] [--new-keys] [--allow-ports N,N] [--pod-limit N] ${RELEASE_SYNOPSIS}
+  [--etcd-tls] [--new-keys] [--allow-ports N,N] [--pod-limit N] [--node-cpus N] [--node-memory SIZE]
+  ${RELEASE_SYNOPSIS}
 
 Runs a simulated cluster on https://127.0.0.1 for kubectl, helm and other clients, until you press Ctrl-C.
 When the cluster answers, it prints one line of JSON: {"ready":true,"server":"https://…","kubeconfig":"…","pid":N,"kubernetes":"v…"}
@@ -141,6 +156,7 @@ Services of type LoadBalancer and NodePort get a port on 127.0.0.1, which it pri
                      entries stay. At the end the command removes its own entries and leaves no context current
                      (default: a separate file, whose path is in the line of JSON)
   --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3, or as saved in the data directory)
+${NODE_SIZE_LINES}
   --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N, and remove them when they are not
                      needed for 10 minutes (default: the number of nodes stays the same)
   --pod-limit N      the most pods that the cluster accepts, with those of kube-system: up to ${MAX_POD_LIMIT} (default ${DEFAULT_POD_LIMIT}).
@@ -155,7 +171,7 @@ ${releaseUsage(21, `${NEWEST_RELEASE.minor}, or as saved`)}
   --speed X          simulated seconds per real second, 0.01 to 1000 (default 1). With max, the cluster runs as fast as it
                      can while it has something to do, and its clock stands still in between
   --data DIR         save the cluster in DIR and continue from there at the next start (default: save nothing)
-  --images DIR       folder with YAML files that describe your own container images (${manualReference('use/images')})
+  --images DIR       more image files, besides those in .kubelab/images, that describe your own images (${manualReference('use/images')})
   --audit-log FILE   append every request to FILE as an audit.k8s.io/v1 event. Secrets are replaced by REDACTED. The file
                      grows without limit; remove it while no server uses it
   --session FILE     continue the cluster of a session file, which "kubelab save" or the editor has written
@@ -210,7 +226,7 @@ A summary on standard error says what was not checked, and what the cluster must
   --skip-other-files for pre-commit hooks: skips named files of other tools, and succeeds without objects.
                      A file of a base then stands for the overlays that use it
   --ignore NAMES     switches these warnings off, with commas between them. In a file: # kubelab-ignore: NAME
-  --images DIR       a folder of image files that describe your own images
+  --images DIR       more image files, besides those in .kubelab/images, that describe your own images
   --kubeconfig FILE  also uses the objects of the cluster from "kubelab serve" that this file leads to
   --context NAME     the same for this context of your kubeconfig. Without these two flags, no cluster is contacted
   --values FILE      values on top of the chart's own; short: -f FILE. Repeat it for several files
@@ -239,7 +255,7 @@ Nothing is started. All files form one picture, of at most ${MAX_DRAWN_OBJECTS} 
   --namespace NAME     the namespace of objects that name none; short: -n NAME (default: default)
   --size WIDTHxHEIGHT  the room to arrange the picture for, in pixels. A picture that needs more gets more
   --ignore NAMES       leaves out these problems, with commas between them. In a file: # kubelab-ignore: NAME
-  --images DIR         a folder of image files that describe your own images
+  --images DIR         more image files, besides those in .kubelab/images, that describe your own images
   --values FILE        values on top of the chart's own; short: -f FILE. Repeat it for several files
   --set KEY=VALUE      a value on top of those, as in helm. Repeat it for several values
   --release NAME       the name of the release (default: that of the chart's folder)

@@ -10,6 +10,7 @@ import type { EtcdInput } from './inputs/etcd-calls.ts';
 import type { RegistryChange } from '../components/node/images/built/image-registry.ts';
 import type { ImageCatalogue } from '../components/node/images/image-catalogue.ts';
 import type { ImageDefinition } from '../components/node/images/image-definition.ts';
+import type { NodeSize } from '../components/node/node-size.ts';
 import type { RuntimeName } from '../components/node/runtime/products/registry.ts';
 import type { ContainerProcesses } from '../components/node/runtime/container-processes.ts';
 import type { Context, Micros, NetFault, Sim, SpanId } from '../base/sim/sim.ts';
@@ -46,7 +47,7 @@ import type { LocalCluster } from './presets/local-cluster.ts';
 import type { UserAction } from '../explain/view-model/user-action.ts';
 import type { ActionNote, EpisodeList } from './inputs/episode-list.ts';
 
-export interface ClusterOptions extends ClusterKeys {
+export interface ClusterOptions extends ClusterKeys, NodeSize {
   /** The release that is installed, such as `1.36`. Default: 1.34.9. A saved cluster keeps its own, and its gates. */
   readonly kubernetes?: string;
   /** Gates that all components switch, as with their flag --feature-gates. */
@@ -57,15 +58,11 @@ export interface ClusterOptions extends ClusterKeys {
   readonly calendarMs?: number;
   /** Number of worker nodes. Default 3. */
   readonly workers?: number;
-  /** The CPUs that each kubelet reports. Default 4. For recordings of clusters with other nodes. */
-  readonly nodeCpus?: number;
-  /** The memory that each kubelet reports, in GiB. Default 8. */
-  readonly nodeMemoryGi?: number;
   /** Default: unknown programs start within a second, and rules and load balancers follow at once. */
   readonly timing?: Timing;
   /** The name of a preset in `cluster/presets/`. Default: `managed`. */
   readonly preset?: string;
-  /** A cluster of minikube or kind. It overrides the preset, the numbers of machines and the runtime. */
+  /** A cluster of minikube or kind. It overrides the preset, the numbers of machines, their size and the runtime. */
   readonly local?: LocalCluster;
   /** The number of etcd members on machines of their own: 1, 3 or 5. Default: as the preset says. */
   readonly etcdMembers?: number;

@@ -15,6 +15,7 @@ import { createMachines, type Machines } from './wiring/machines.ts';
 import { LOAD_BALANCER } from '../components/network/api-load-balancer.ts';
 import { startInternet } from '../components/network/internet/internet.ts';
 import { startRouter } from '../components/network/router.ts';
+import { nodeSizeIn } from '../components/node/node-size.ts';
 import { ImageCatalogue } from '../components/node/images/image-catalogue.ts';
 import { copyFiles } from '../components/node/saved-files.ts';
 import { DEFAULT_RUNTIME, installRuntime } from '../components/node/runtime/products/registry.ts';
@@ -115,14 +116,13 @@ function assemble(options: ClusterOptions, variant: number): Cluster {
   if (options.standby === true && !hasPeers) startStandby(kernel, signing);
   const catalogue = new ImageCatalogue(options.images, options.timing);
   resumeRegistry(catalogue.registry, options.resume);
-  const { processes, nodeCpus, nodeMemoryGi, runtime = DEFAULT_RUNTIME } = options;
+  const { processes, runtime = DEFAULT_RUNTIME } = options;
   const switches: Software['switches'] = () => cluster.faults.world.switches;
   const software: Software = {
     catalogue,
     addons,
     processes,
-    nodeCpus,
-    nodeMemoryGi,
+    nodeSize: nodeSizeIn({ ...options, ...options.local?.size }),
     runtime,
     preset,
     programs,

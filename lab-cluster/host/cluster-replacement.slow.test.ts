@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { diagramWithoutCauses } from '../explain/symptoms/diagram.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
+import type { NodeSize } from '../components/node/node-size.ts';
 import { createApplication } from '../manifests/application/application.ts';
 import { diagramOf } from '../manifests/application/diagram/diagram.ts';
 import { objectsBeside } from '../manifests/validation/warnings/cluster-objects.ts';
@@ -28,7 +29,7 @@ async function openTerminal(lab: HostedLab): Promise<(text: string) => Promise<s
   };
 }
 
-async function openWindow(lists: Map<string, unknown[]>) {
+async function openWindow(lists: Map<string, unknown[]>, size: NodeSize = {}) {
   const write = async (changes: readonly ListChange[]): Promise<void> => {
     for (const { name, from, values } of changes)
       lists.set(name, [...(lists.get(name) ?? []).slice(0, from), ...values]);
@@ -38,7 +39,7 @@ async function openWindow(lists: Map<string, unknown[]>) {
     openSaved: storedClusters(async () => folder, { nowMs: () => 0, dateMs: () => 0, after: () => () => {} }),
   });
   await lab.ask('keep', { dir: 'a', holder: 'tab', afresh: false });
-  await lab.ask('start', { workers: 1, timeOfDay: true });
+  await lab.ask('start', { workers: 1, timeOfDay: true, ...size });
   return { lab, type: await openTerminal(lab) };
 }
 
@@ -75,6 +76,32 @@ test('asks before it replaces a used cluster, and the new one can be rewound, re
   await next.lab.ask('goToBookmark', { id });
   expect(await next.type('kubectl get nodes,cm -o name')).toMatch(/node\/node-1.*configmap\/old/s);
 }, 120_000);
+
+test.each([
+  ['the settings', { nodeCpus: 2, nodeMemoryGi: 2.5 }, 'true'],
+  ['minikube', {}, 'minikube start --yes --cpus 2 --memory 2560'],
+])(
+  'the size of nodes from %s comes back with a reload, a link and a session file',
+  async (_, size, start) => {
+    const lists = new Map<string, unknown[]>();
+    const author = await openWindow(lists, size);
+    await author.type(start);
+    const { fragment } = await author.lab.ask('makeLink', { files: {}, commands: [] });
+    const { text } = await author.lab.ask('saveSessionFile', null);
+    await author.lab.ask('unkeep', null);
+    const expectSize = async (window: Awaited<ReturnType<typeof openWindow>>): Promise<void> => {
+      await window.lab.ask('resume', null);
+      expect(await window.type('kubectl get nodes -o jsonpath={..capacity}')).toMatch(/"cpu":"2".*"memory":"2560Mi"/);
+    };
+    await expectSize(await openWindow(lists));
+    const [linked, shared] = [await openWindow(new Map()), await openWindow(new Map())];
+    expect(await linked.lab.ask('openLink', { address: fragment })).toEqual({ type: 'replayed' });
+    await expectSize(linked);
+    expect(await shared.lab.ask('openSessionFile', { text })).toMatchObject({ outcome: 'replayed' });
+    await expectSize(shared);
+  },
+  120_000,
+);
 
 test('leaves the cluster of a lesson alone, also with --yes', async () => {
   const lab = new HostedLab();

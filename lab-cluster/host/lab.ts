@@ -8,6 +8,7 @@ import {
   type ClusterOptions,
   createCluster,
   historyLimits,
+  nodeSizeIn,
   type Input,
   type SavedState,
 } from '../index.ts';
@@ -163,6 +164,7 @@ export class Lab {
       ...(calendarMs === undefined ? {} : { calendarMs }),
       ...(options.workers === undefined ? {} : { workers: options.workers }),
       ...(options.maxWorkers === undefined ? {} : { maxWorkers: options.maxWorkers }),
+      ...nodeSizeIn(options),
       ...(options.standby === undefined ? {} : { standby: options.standby }),
       ...(options.etcdMembers === undefined ? {} : { etcdMembers: options.etcdMembers }),
       ...(options.etcdQuotaBytes === undefined ? {} : { etcdQuotaBytes: options.etcdQuotaBytes }),

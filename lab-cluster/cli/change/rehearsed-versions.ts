@@ -4,7 +4,7 @@ import type { RehearsalArguments } from '../../features/cluster-commands/rehears
 import type { ReadApplication } from '../../features/rehearsal/callers/read-application.ts';
 import { loadChange } from '../../features/change/load-change.ts';
 import { loadRehearsal } from '../../index.ts';
-import { readImageFolder } from '../image-folder.ts';
+import { readUserImages } from '../image-folder.ts';
 import { type NamedRequest, requestOf } from '../project-request.ts';
 import type { ThreadData } from '../rehearsal/helper-thread.ts';
 import { type Reads, recordedFiles, recordedGit } from '../rehearsal/recorded-files.ts';
@@ -32,7 +32,7 @@ export function readRehearsed(args: RehearsalArguments): Rehearsed {
     },
     files: recordedFiles(oldReads, versions.previous.files),
   };
-  const images = args.images === undefined ? [] : readImageFolder(args.images);
+  const images = readUserImages(args.images, args.files);
   const named = { ...request, from: previous?.request.paths ?? [], images, ...recordedGit(reads, request) };
   const application = loadRehearsal().readApplication(named, recordedFiles(reads, files), previous);
   // The remarks must also cover the files that only other environments read.

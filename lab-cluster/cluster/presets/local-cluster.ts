@@ -2,6 +2,7 @@
 // the cluster's options.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { isGateSwitches, type ReleaseChoice, versionIn } from '../../api/shared/releases/choice.ts';
+import { isNodeCpus, isNodeMemoryGi, type NodeSize } from '../../components/node/node-size.ts';
 import { isRuntimeName, type RuntimeName } from '../../components/node/runtime/products/registry.ts';
 
 export interface LocalCluster {
@@ -11,6 +12,8 @@ export interface LocalCluster {
   readonly runtime: RuntimeName;
   readonly controlPlanes: readonly LocalNode[];
   readonly workers: readonly LocalNode[];
+  /** What `minikube start --cpus --memory` has chosen. */
+  readonly size?: NodeSize;
   /** minikube's usual network does not enforce NetworkPolicies. */
   readonly ignoresPolicies?: boolean;
   /** The release of the cluster that takes its place when it is deleted. */
@@ -61,7 +64,7 @@ export function localNode(local: LocalCluster | undefined, node: string): LocalN
 /** For the options of saved clusters, session files and links. */
 export function isLocalCluster(value: unknown): value is LocalCluster {
   if (!isPlainObject(value)) return false;
-  const { tool, name, runtime, controlPlanes, workers, former = {} } = value;
+  const { tool, name, runtime, controlPlanes, workers, former = {}, size = {} } = value;
   if (
     (tool !== 'minikube' && tool !== 'kind') ||
     typeof name !== 'string' ||
@@ -75,11 +78,18 @@ export function isLocalCluster(value: unknown): value is LocalCluster {
   const nodes: readonly unknown[] = [...controlPlanes, ...workers];
   const most = tool === 'kind' ? MAX_LOCAL_CONTROL_PLANES : 1;
   return (
+    isSize(size) &&
     controlPlanes.length > 0 &&
     controlPlanes.length <= most &&
     nodes.length <= MAX_LOCAL_NODES &&
     nodes.every(isLocalNode)
   );
+}
+
+function isSize(value: unknown): boolean {
+  if (!isPlainObject(value)) return false;
+  const { nodeCpus = 1, nodeMemoryGi = 1 } = value;
+  return isNodeCpus(nodeCpus) && isNodeMemoryGi(nodeMemoryGi);
 }
 
 function isLocalNode(value: unknown): boolean {

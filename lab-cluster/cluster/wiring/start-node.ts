@@ -13,6 +13,7 @@ import { startPolicyAgent } from '../../components/network/policy/policy-agent.t
 import type { ImageCatalogue } from '../../components/node/images/image-catalogue.ts';
 import { isEnforcingNode } from './policy-enforcement.ts';
 import { startKubeProxy } from '../../components/node/kube-proxy/kube-proxy.ts';
+import { chosenCapacity, machineFactsOf, type NodeSize, setNodeSize } from '../../components/node/node-size.ts';
 import { startKubelet } from '../../components/node/kubelet/kubelet.ts';
 import { installRuntime, type RuntimeName, runtimeOf } from '../../components/node/runtime/products/registry.ts';
 import { runtimeAddress } from '../../components/node/runtime/cri.ts';
@@ -51,8 +52,6 @@ import type { ComponentName } from '../../components/node/images/image-definitio
 import { surroundingsFor } from './machine-roles.ts';
 import { localNode } from '../presets/local-cluster.ts';
 
-const DEFAULT_CPUS = 4;
-
 /** What the containers of all machines run, and what the machines bring. */
 export interface Software {
   /** They exist once the cluster does. */
@@ -61,8 +60,7 @@ export interface Software {
   readonly catalogue: ImageCatalogue;
   readonly addons: readonly Addon[];
   readonly processes: ClusterOptions['processes'];
-  readonly nodeCpus: number | undefined;
-  readonly nodeMemoryGi: number | undefined;
+  readonly nodeSize: NodeSize;
   readonly runtime: RuntimeName;
   readonly preset: Preset;
   readonly programs: (machine: Machine) => ControlPlanePrograms;
@@ -86,7 +84,8 @@ export function startNode(sources: NetworkSources, machine: Machine, software: S
     machines.etcd.find((each) => memberName(each) === member && machines.nodes.includes(each)),
   );
   installFiles(machine, () => filesOfInstallation({ machine, machines, preset, signing }));
-  setSurroundings(machine, surroundingsFor(sources, machine, software.nodeCpus ?? DEFAULT_CPUS));
+  setNodeSize(machine, software.nodeSize);
+  setSurroundings(machine, surroundingsFor(sources, machine, machineFactsOf(machine).cpus));
   const controlPlane = machines.isBare || machines.workers.includes(machine) ? undefined : preset.controlPlane;
   if (controlPlane !== undefined) writeFiles(machine, controlPlane, machines.etcd);
   const node: Node = { sources, machine, software, controlPlane };
@@ -159,13 +158,10 @@ function runtimeDaemon({ sources, machine, software, controlPlane }: Node): Daem
 }
 
 function kubeletDaemon({ sources, machine, software, controlPlane }: Node): Daemon {
-  const { preset, nodeCpus, nodeMemoryGi } = software;
+  const { preset } = software;
   const nodeName = machine.name;
   const rented = preset.hasCloud ? { labels: placeLabels(machine), storageDrivers: [nodeDriver] } : {};
-  const capacity = {
-    ...(nodeCpus !== undefined && { cpu: String(nodeCpus) }),
-    ...(nodeMemoryGi !== undefined && { memory: `${nodeMemoryGi}Gi` }),
-  };
+  const capacity = chosenCapacity(machine);
   const start = (sim: Sim, { argv, exit }: Launch): void => {
     const role = sources.machines.controlPlanes.includes(machine) ? controlPlane : undefined;
     if (sources.machines.isBare) startAgents({ sources, machine, software }, sim.startedBy);

@@ -5,6 +5,7 @@ import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { ClusterApi } from '../../cluster/inputs/cluster-api.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
+import { MAX_NODE_CPUS, MAX_NODE_MEMORY_GI } from '../../components/node/node-size.ts';
 import { deleteUnneededClasses, supplyNeeds } from '../runner/supply.ts';
 import type { Trial } from './trial.ts';
 import type { TryRequest } from './try-types.ts';
@@ -26,8 +27,8 @@ export async function clusterFor(
   // Any node holds all pods, so that none waits for room.
   const size = {
     workers: Math.min(MAX_WORKERS, Math.max(MIN_WORKERS, room.nodes, Math.ceil(room.pods / PODS_PER_NODE))),
-    nodeCpus: Math.min(1024, 4 + Math.ceil(room.cpus)),
-    nodeMemoryGi: Math.min(8192, 16 + Math.ceil(room.memoryMi / 1024)),
+    nodeCpus: Math.min(MAX_NODE_CPUS, 4 + Math.ceil(room.cpus)),
+    nodeMemoryGi: Math.min(MAX_NODE_MEMORY_GI, 16 + Math.ceil(room.memoryMi / 1024)),
   };
   const options = { ...(request.cluster.workers === undefined && size), ...request.cluster, ...project.choice, images };
   const cluster = createCluster(options);

@@ -62,8 +62,6 @@ const optionChecks: Readonly<Record<string, Check<unknown>>> = {
   rootCertificate: text,
   keySecret: text,
   addons: flag,
-  nodeCpus: wholeFrom(1, 1024, 'a whole number from 1 to 1024'),
-  nodeMemoryGi: wholeFrom(1, 8192, 'a whole number from 1 to 8192'),
   timing: { holds: isTiming, words: 'four times of at most ten minutes, in milliseconds' },
   compactionIntervalMs: count,
   etcdHistoryLimit: count,

@@ -3,7 +3,11 @@ import { isGateSwitches, VERSION_WORDS, versionIn } from '../../api/shared/relea
 import type { GateSwitches } from '../../api/shared/releases/release.ts';
 import {
   type ImageDefinition,
+  isNodeCpus,
+  isNodeMemoryGi,
   isRuntimeName,
+  MAX_NODE_CPUS,
+  MAX_NODE_MEMORY_GI,
   MAX_POD_LIMIT,
   presetNamed,
   presets,
@@ -57,6 +61,8 @@ export const params = {
   workers: optional(workers),
   /** The autoscaler may add workers up to this number. */
   maxWorkers: optional(workers),
+  nodeCpus: optional(check<number>(`a whole number from 1 to ${MAX_NODE_CPUS}`, isNodeCpus)),
+  nodeMemoryGi: optional(check<number>(`a number from 1 to ${MAX_NODE_MEMORY_GI}`, isNodeMemoryGi)),
   podLimit: optional(wholeFrom(1, MAX_POD_LIMIT, `a whole number from 1 to ${MAX_POD_LIMIT}`)),
   /** A second controller manager and scheduler stand by. */
   standby: optional(flag),

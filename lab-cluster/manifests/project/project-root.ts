@@ -5,6 +5,7 @@ import type { SourceFiles } from '../../clients/rendering/rendering.ts';
 import type { ProjectRequest } from './project-types.ts';
 
 export const CONFIG_FILE = '.kubelab/config.yaml';
+export const IMAGE_FOLDER = '.kubelab/images';
 
 /** A downloaded copy of a repository has no `.git`. */
 const SIGNS_OF_A_COPY =

@@ -8,7 +8,6 @@ export interface MachineFacts {
   readonly startedAtUs: number;
 }
 
-/** Simplified: processes have this machine also on the larger nodes of a try or a rehearsal. */
 export const DEFAULT_MACHINE: MachineFacts = {
   cpus: 4,
   memoryBytes: 8 * 1024 ** 3,

@@ -15,7 +15,7 @@ export interface KubeletOptions {
   readonly exit: (code: number, ctx: Context) => void;
   /** Address of the node's container runtime. */
   readonly runtimeAddress: string;
-  /** For a machine with more CPUs than the others. */
+  /** Where the machine differs from the usual size. */
   readonly capacity?: { readonly cpu?: string; readonly memory?: string };
   /** The network of the node, for requests of the kubelet itself. */
   readonly network?: (cause: Context) => Network;

@@ -115,7 +115,7 @@ export type NodeResources = Readonly<Record<'cpu' | 'ephemeral-storage' | 'memor
 /** What a machine has by default. */
 export const machineResources = { cpu: '4', 'ephemeral-storage': '100Gi', memory: '8Gi' } as const;
 type MachineResource = keyof typeof machineResources;
-type MachineSize = Partial<Pick<NodeResources, 'cpu' | 'memory'>>;
+export type MachineSize = Partial<Pick<NodeResources, 'cpu' | 'memory'>>;
 
 export function capacityOf({ maxPods, podsPerCore }: KubeletConfiguration, size?: MachineSize): NodeResources {
   const { cpu, memory } = { ...machineResources, ...size };

@@ -1,7 +1,7 @@
 // CPU time that a container is assumed to use for a load. No process uses it, but the container's statistics count it.
 import { type Machine, slot } from '../../../base/sim/machine.ts';
 import type { Micros, Sim } from '../../../base/sim/sim.ts';
-import { DEFAULT_MACHINE } from '../../../unix/system/machine.ts';
+import { machineFactsOf } from '../node-size.ts';
 import { UsageMeter } from '../../../unix/system/usage-meter.ts';
 import { type ContainerRecord, containerTable } from './container-table.ts';
 import { runOf } from './run-records.ts';
@@ -19,7 +19,7 @@ export function assumedUses(machine: Machine): Map<string, AssumedUse> {
 /** Counts so many CPUs for the next `forUs`, up to the container's limit. */
 export function assumeCpu(sim: Sim, machine: Machine, container: ContainerRecord, cpus: number, forUs: Micros): void {
   const use = assumedUses(machine).get(container.id) ?? beginUse(sim, machine, container);
-  const usedUs = Math.min(cpus, container.config.cpuLimit ?? DEFAULT_MACHINE.cpus) * forUs;
+  const usedUs = Math.min(cpus, container.config.cpuLimit ?? machineFactsOf(machine).cpus) * forUs;
   use.usedUs += usedUs;
   use.meter.add(sim.clock.nowUs, sim.clock.nowUs + forUs, usedUs);
 }

@@ -19,7 +19,7 @@ import { capabilityBits } from '../../../unix/system/capabilities.ts';
 import { findExecutable, type Lookup } from '../../../unix/system/executable.ts';
 import type { GapNotes } from '../../../unix/system/gap-notes.ts';
 import type { KernelSettings } from '../../../unix/system/kernel-settings.ts';
-import { DEFAULT_MACHINE } from '../../../unix/system/machine.ts';
+import { machineFactsOf } from '../node-size.ts';
 import type { PidNamespace } from '../../../unix/system/pid-namespace.ts';
 import type { RunningProcess } from '../../../unix/system/running-process.ts';
 import type { CommandHost } from '../commands/command.ts';
@@ -183,9 +183,9 @@ export class ContainerUnix extends ContainerSystem {
       unsimulated: options.log.unsimulated,
       ...(options.pids === undefined ? {} : { pids: options.pids }),
       onOutOfMemory: () => (this.#isOutOfMemory = true),
-      machine: machineOf(sandbox.config.handler),
+      machine: machineOf(sim.machine, sandbox.config.handler),
       ...(options.cpuClock === undefined
-        ? { cpuPool: slot(sim.machine.kernel, 'cpus', () => new CpuPool(DEFAULT_MACHINE.cpus)) }
+        ? { cpuPool: slot(sim.machine.kernel, 'cpus', () => new CpuPool(machineFactsOf(sim.machine).cpus)) }
         : { cpuClock: options.cpuClock }),
       cpuWeight: config.cpuShares,
       ...(config.capabilities === undefined ? {} : { capabilities: config.capabilities }),

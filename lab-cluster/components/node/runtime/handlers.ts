@@ -3,7 +3,8 @@
 import type { Machine } from '../../../base/sim/machine.ts';
 import { toText } from '../../../unix/bytes.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
-import { DEFAULT_MACHINE, type MachineFacts } from '../../../unix/system/machine.ts';
+import type { MachineFacts } from '../../../unix/system/machine.ts';
+import { machineFactsOf } from '../node-size.ts';
 import { hasHostFiles, hostFiles } from '../pod-volumes.ts';
 import type { RuntimeProduct } from './products/product.ts';
 
@@ -28,7 +29,7 @@ const KERNELS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** What the containers of a handler see of the machine. */
-export function machineOf(handler = ''): MachineFacts {
+export function machineOf(machine: Machine, handler = ''): MachineFacts {
   const kernelRelease = KERNELS.find(([name]) => name.test(handler))?.[1];
-  return kernelRelease === undefined ? DEFAULT_MACHINE : { ...DEFAULT_MACHINE, kernelRelease };
+  return { ...machineFactsOf(machine), ...(kernelRelease !== undefined && { kernelRelease }) };
 }

@@ -27,7 +27,7 @@ import { type SessionExchange, SessionStreams } from './session-streams.ts';
 import { runForClient } from './unix-processes.ts';
 import type { KernelSettings } from '../../../unix/system/kernel-settings.ts';
 import { IP_FORWARD, linuxOf, machineSettings } from '../kernel/linux.ts';
-import { DEFAULT_MACHINE } from '../../../unix/system/machine.ts';
+import { machineFactsOf } from '../node-size.ts';
 import { PidNamespace } from '../../../unix/system/pid-namespace.ts';
 import { moduleTable } from '../kernel/modules.ts';
 import { nextPid } from '../kernel/pids.ts';
@@ -99,7 +99,7 @@ export class LoginSystem extends ContainerSystem {
     const programs = new Map([...commonPrograms(), ...nodeCommands(() => ({ sim, client }))]);
     programs.set('kubectl', kubectl({ sim, client })).set('helm', helm({ sim, client }));
     const pids = new PidNamespace((pid) => (pid === 0 ? 1 : nextPid(sim)));
-    const facts = { ...DEFAULT_MACHINE, startedAtUs: systemdOf(machine)?.bootUs ?? 0 };
+    const facts = { ...machineFactsOf(machine), startedAtUs: systemdOf(machine)?.bootUs ?? 0 };
     const mounts = [
       ...logMounts(sim),
       ...NODE_SYS.map((path) => ({

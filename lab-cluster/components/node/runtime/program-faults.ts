@@ -1,7 +1,7 @@
 // What faults do to the program in a container. They act in the machine's kernel, so they need no container runtime.
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Micros, Sim } from '../../../base/sim/sim.ts';
-import { DEFAULT_MACHINE } from '../../../unix/system/machine.ts';
+import { machineFactsOf } from '../node-size.ts';
 import { systemsOf } from './container-systems.ts';
 import { type ContainerRecord, containerTable } from './container-table.ts';
 import { recordMemory, runOf } from './run-records.ts';
@@ -42,7 +42,7 @@ export function memoryRoom(
   return (
     systemsOf(machine).get(container.id)?.memory ?? {
       usedBytes: serverMemoryBytes(container),
-      limitBytes: container.config.memoryLimitBytes ?? DEFAULT_MACHINE.memoryBytes,
+      limitBytes: container.config.memoryLimitBytes ?? machineFactsOf(machine).memoryBytes,
     }
   );
 }

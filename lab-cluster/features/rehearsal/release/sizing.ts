@@ -1,4 +1,5 @@
 // Chooses nodes on which an application has room, so that no finding comes from a cluster that is too small.
+import { MAX_NODE_CPUS, MAX_NODE_MEMORY_GI } from '../../../components/node/node-size.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type Demand, demandOf } from '../../../manifests/project/needs/room.ts';
 
@@ -44,8 +45,8 @@ export function sizeFor(versions: readonly (readonly KubeObject[])[]): Size | st
   };
   return {
     workers,
-    nodeCpus: Math.min(1024, Math.max(4, perNode('cpu'))),
-    nodeMemoryGi: Math.min(8192, Math.max(8, perNode('memoryGi'))),
+    nodeCpus: Math.min(MAX_NODE_CPUS, Math.max(4, perNode('cpu'))),
+    nodeMemoryGi: Math.min(MAX_NODE_MEMORY_GI, Math.max(8, perNode('memoryGi'))),
   };
 }
 

@@ -1,6 +1,14 @@
 // Reads the saved state of a cluster, in the format of any version of kubelab. It never changes the file.
 import { existsSync } from 'node:fs';
-import { isRuntimeName, savedBytes, savedRelease, VolumeSum } from '../../../index.ts';
+import {
+  isNodeCpus,
+  isNodeMemoryGi,
+  isRuntimeName,
+  nodeSizeIn,
+  savedBytes,
+  savedRelease,
+  VolumeSum,
+} from '../../../index.ts';
 import { readHead1, readState1 } from '../../../migrations/state-format-1.ts';
 import { migrateVolumeTexts } from '../../../migrations/volume-texts.ts';
 import { historyOf, StateSum } from '../../state-sum.ts';
@@ -86,7 +94,17 @@ function headOf(file: string, { bytes }: Line): HeadRecord | undefined {
     throw new NewerFile(file, `format ${String(kubelab)}`);
   if (runtime !== undefined && !isRuntimeName(runtime))
     throw new NewerFile(file, `container runtime ${String(runtime)}`);
-  return { kubelab, seed, nodes, ...(preset !== undefined && { preset }), ...(runtime !== undefined && { runtime }) };
+  const size = nodeSizeIn(head);
+  if (!isNodeCpus(size.nodeCpus ?? 1) || !isNodeMemoryGi(size.nodeMemoryGi ?? 1))
+    throw new NewerFile(file, `node size ${JSON.stringify(size)}`);
+  return {
+    kubelab,
+    seed,
+    nodes,
+    ...size,
+    ...(preset !== undefined && { preset }),
+    ...(runtime !== undefined && { runtime }),
+  };
 }
 
 function readBatches(file: string, head: HeadRecord, lines: Iterable<Line>): Batches {

@@ -3,11 +3,11 @@
 // cluster, and later ones have the changes.
 import { isAscii } from 'node:buffer';
 import { createHash } from 'node:crypto';
-import type { RuntimeName, SavedState, VolumeChange } from '../../../index.ts';
+import { type NodeSize, nodeSizeIn, type RuntimeName, type SavedState, type VolumeChange } from '../../../index.ts';
 import type { SavedHistory, SavedKey } from '../../state-sum.ts';
 
 /** What a state file stores about its cluster. */
-export interface StateHead {
+export interface StateHead extends NodeSize {
   readonly seed: number;
   readonly nodes: number;
   /** Absent in clusters of earlier versions, which have the default one. */
@@ -63,9 +63,11 @@ const LINE_CHARACTERS = 1024 * 1024;
 const SUM_LENGTH = 16;
 const CONTENT_START = `["${' '.repeat(SUM_LENGTH)}",`.length;
 
-export function encodeHead({ seed, nodes, preset, runtime }: StateHead): Buffer {
+export function encodeHead({ seed, nodes, preset, runtime, ...size }: StateHead): Buffer {
   const choices = { ...(preset === undefined ? {} : { preset }), ...(runtime === undefined ? {} : { runtime }) };
-  return encodeLine(JSON.stringify({ kubelab: FORMAT, seed, nodes, ...choices } satisfies HeadRecord));
+  return encodeLine(
+    JSON.stringify({ kubelab: FORMAT, seed, nodes, ...choices, ...nodeSizeIn(size) } satisfies HeadRecord),
+  );
 }
 
 export function encodeVolumeChange(batch: number, change: VolumeChange): Buffer {

@@ -20,7 +20,7 @@ shows 'from 1 to 20' minikube start --yes --nodes 0
 shows 'taken by another' minikube start --yes -p router
 shows 'not simulated. Use 1.34' minikube start --yes --kubernetes-version=v2
 kubectl get configmap mine || fail 'the cluster was discarded'
-shows '--driver and --memory are not simulated' minikube start --yes -p demo2 --driver=docker --memory 4g --kubernetes-version=v1.35.0
+shows '--driver is not simulated' minikube start --yes -p demo2 --driver=docker --memory 4g --kubernetes-version=v1.35.0
 shows 'Add -p demo2' minikube ip
 minikube profile demo2
 shows '^demo2 +Ready .*v1.35.0' minikube kubectl -- get nodes -o wide

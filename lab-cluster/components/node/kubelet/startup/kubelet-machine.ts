@@ -12,6 +12,7 @@ import { makeFolders } from '../../make-folders.ts';
 import { programRelease } from '../../packages/installed-version.ts';
 import { CONFIGURATION_FILE, hasHostFiles, hostFiles } from '../../pod-volumes.ts';
 import { runtimeOf } from '../../runtime/products/registry.ts';
+import { chosenCapacity } from '../../node-size.ts';
 import { CLIENT_CA_FILE, kubeletConfiguration } from './installed-configuration.ts';
 import type { KubeletMachine } from './start-plan.ts';
 
@@ -28,6 +29,7 @@ export function kubeletMachine({ machine, clock }: Sim): KubeletMachine {
     dateMs: clock.calendar.dateUs(clock.nowUs) / 1000,
     socket: runtimeOf(machine).socket,
     hasSwap: hasHostFiles(machine) && linuxOf(machine).swaps.size > 0,
+    size: chosenCapacity(machine),
     isAsInstalled: (path) =>
       [CONFIGURATION_FILE, CLIENT_CA_FILE].includes(path)
         ? isUntouched(path)

@@ -6,7 +6,14 @@ import { isQuantity, milliValue } from '../../../../api/shared/quantities/quanti
 import type { Release } from '../../../../api/shared/releases/release.ts';
 import { goDuration, parseDuration } from '../../../../base/text/duration.ts';
 import { fieldAt, type Fields } from '../../component-configuration.ts';
-import { type Amounts, durationUs, type KubeletConfiguration, machineResources, unreserved } from '../settings.ts';
+import {
+  type Amounts,
+  durationUs,
+  type KubeletConfiguration,
+  type MachineSize,
+  machineResources,
+  unreserved,
+} from '../settings.ts';
 
 const SIGNAL = /^(?:(?:memory|allocatableMemory|pid)\.available|(?:node|image|container)fs\.(?:available|inodesFree))$/;
 const RESERVABLE: readonly string[] = [...Object.keys(machineResources), 'pid'];
@@ -111,8 +118,8 @@ function* releaseProblems(fields: Fields, release: Release): Iterable<string> {
 }
 
 /** The first rule that the settings break, of those that the kubelet checks when it has reached the runtime. */
-export function resourceProblem(settings: KubeletConfiguration): string | undefined {
-  const [problem] = [...evictionProblems(settings), ...reservationProblems(settings)];
+export function resourceProblem(settings: KubeletConfiguration, size?: MachineSize): string | undefined {
+  const [problem] = [...evictionProblems(settings), ...reservationProblems(settings, size)];
   const sysctl = settings.allowedUnsafeSysctls.find((name) => !NAMESPACED_SYSCTL.test(name));
   return (
     problem ??
@@ -145,7 +152,7 @@ function* evictionProblems(settings: KubeletConfiguration): Iterable<string> {
 }
 
 /** Simplified: compares with the default machine, also on a larger node. */
-function* reservationProblems(settings: KubeletConfiguration): Iterable<string> {
+function* reservationProblems(settings: KubeletConfiguration, size?: MachineSize): Iterable<string> {
   for (const field of ['kubeReserved', 'systemReserved'] as const) {
     for (const [resource, value] of Object.entries(settings[field])) {
       if (!RESERVABLE.includes(resource)) return yield `${field}: cannot reserve "${resource}" resource`;
@@ -153,8 +160,9 @@ function* reservationProblems(settings: KubeletConfiguration): Iterable<string> 
     }
   }
   for (const resource of ['cpu', 'ephemeral-storage', 'memory'] as const) {
-    if (milliValue(unreserved(settings, resource)) < 0)
-      yield `kubeReserved and systemReserved reserve more ${resource} than the capacity of ${machineResources[resource]}`;
+    const capacity = { ...machineResources, ...size }[resource];
+    if (milliValue(unreserved(settings, resource, capacity)) < 0)
+      yield `kubeReserved and systemReserved reserve more ${resource} than the capacity of ${capacity}`;
   }
 }
 

@@ -7,7 +7,7 @@ import { readAuthorities, readKeyPair } from '../../../client/credentials/certif
 import { type Credentials, readKubeconfig } from '../../../client/credentials/kubeconfig.ts';
 import type { Exit } from '../../../client/settings/read-flags.ts';
 import { fieldAt, type Fields } from '../../component-configuration.ts';
-import type { KubeletConfiguration } from '../settings.ts';
+import type { KubeletConfiguration, MachineSize } from '../settings.ts';
 import { type CommandLine, readCommandLine } from './command-line.ts';
 import { type Configured, type KubeletFiles, readConfiguration } from './configuration.ts';
 import { resourceProblem } from './settings-rules.ts';
@@ -18,6 +18,8 @@ export interface KubeletMachine extends KubeletFiles {
   /** The path of the container runtime's socket. */
   readonly socket: string;
   readonly hasSwap: boolean;
+  /** Where it differs from the usual size. */
+  readonly size?: MachineSize;
   /**
    * Whether the installer wrote this kubeconfig or authority, and all that it refers to. Such a file needs no check.
    */
@@ -134,7 +136,7 @@ function authorizationProblem({ settings, fields }: Configured, access: Access):
 
 function machineProblem(
   { settings, fields }: Configured,
-  { socket, hasSwap, read }: KubeletMachine,
+  { socket, hasSwap, size, read }: KubeletMachine,
 ): string | undefined {
   const plain = (path: string): string => path.replace(/^(?:unix:\/\/)?(?:\/var(?=\/run))?/, '');
   if (plain(settings.containerRuntimeEndpoint) !== plain(socket))
@@ -146,5 +148,5 @@ function machineProblem(
     typeof tlsCertFile === 'string' &&
     typeof tlsPrivateKeyFile === 'string' &&
     readKeyPair(read, tlsCertFile, tlsPrivateKeyFile);
-  return resourceProblem(settings) ?? (pair !== false && !pair.ok ? pair.problem : undefined);
+  return resourceProblem(settings, size) ?? (pair !== false && !pair.ok ? pair.problem : undefined);
 }

@@ -59,7 +59,7 @@ const gaps: readonly Gap[] = [
   { commands: ['mount', 'cp'], advice: 'copy the files with "scp -r PATH minikube:PATH"' },
   {
     commands: ['config'],
-    advice: 'a driver, CPUs and memory need no setting. Give other values as flags of "minikube start"',
+    advice: 'a driver needs no setting. Give other values as flags of "minikube start", such as --cpus and --memory',
   },
   { commands: ['logs'], advice: 'use "minikube ssh -- journalctl -u kubelet", or "kubectl logs -n kube-system POD"' },
   { commands: ['cache', 'podman-env'], advice: 'use "minikube image load", which also takes a tar archive' },

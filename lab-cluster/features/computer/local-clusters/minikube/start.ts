@@ -3,6 +3,15 @@ import type { Task } from '../../../../base/sim/sim.ts';
 import type { Flags, FlagValues } from '../../../../base/text/commands/typed-flags.ts';
 import { counted, listed } from '../../../../base/text/phrases.ts';
 import { MAX_LOCAL_NODES } from '../../../../cluster/presets/local-cluster.ts';
+import {
+  isNodeCpus,
+  isNodeMemoryGi,
+  MAX_NODE_CPUS,
+  MAX_NODE_MEMORY_GI,
+  memoryGiIn,
+  type NodeSize,
+  nodeSizeIn,
+} from '../../../../components/node/node-size.ts';
 import { isRuntimeName, runtimeNames } from '../../../../components/node/runtime/products/registry.ts';
 import { YES } from '../consent.ts';
 import { type Context, defineCommand, fail, meantCluster, note, noteIgnored, say, waitUntil } from '../context.ts';
@@ -11,9 +20,14 @@ import { createLocal, deleteLocal, versionChoice } from '../life-cycle.ts';
 import { enableAddon, whyNoAddon } from './addons.ts';
 import { ACTIVE_PROFILE, existingProfile, needProfile } from './profile.ts';
 
+const MIN_CPUS = 2;
+const MIN_MEMORY_MB = 1800;
+
 /** They shape a new cluster. */
 const SHAPE = {
   nodes: { type: 'int', short: 'n', default: 1, help: `The number of nodes, at most ${MAX_LOCAL_NODES}.` },
+  cpus: { type: 'string', help: `The CPUs of each node, at least ${MIN_CPUS}. Default: as in your settings.` },
+  memory: { type: 'string', help: 'The memory of each node, such as 4g or 4096mb. Default: as in your settings.' },
   'kubernetes-version': { type: 'string', help: 'The version of Kubernetes. Default: that of your settings.' },
   'container-runtime': {
     type: 'string',
@@ -37,7 +51,7 @@ const IGNORED: Flags = {
   driver: { type: 'string', short: 'd', isHidden: true, help: 'Has no effect.' },
   ...withoutEffect(
     'array',
-    `vm-driver cpus memory disk-size extra-disks extra-config network network-plugin subnet static-ip ports listen-address namespace
+    `vm-driver disk-size extra-disks extra-config network network-plugin subnet static-ip ports listen-address namespace
     apiserver-ips apiserver-name apiserver-names apiserver-port dns-domain service-cluster-ip-range insecure-registry registry-mirror
     image-repository image-mirror-country base-image iso-url binary-mirror docker-env docker-opt cri-socket cert-expiration bootstrapper
     mount-string mount-type mount-uid mount-gid mount-options host-only-cidr hyperv-virtual-switch kvm-network wait wait-timeout`,
@@ -93,13 +107,14 @@ function* create(ctx: Context, flags: FlagValues<typeof SHAPE> & { readonly yes:
       /^(\w+)=(true|false)$/.exec(pair) ?? fail(`--feature-gates takes NAME=true or NAME=false, not "${pair}"`);
     return [name, value === 'true'] as const;
   });
+  const size = sizeOf(flags);
   const version = yield* versionChoice(ctx, '--kubernetes-version', flags['kubernetes-version']);
   const workers = Array.from({ length: nodes - 1 }, () => ({}));
   const ignoresPolicies = cni !== 'calico' && cni !== 'cilium';
   const local = { tool: 'minikube', name: ctx.name, runtime, controlPlanes: [{}], workers, ignoresPolicies } as const;
   yield* createLocal(
     ctx,
-    local,
+    { ...local, ...(Object.keys(size).length > 0 && { size }) },
     { ...version, ...(gates.length > 0 && { featureGates: Object.fromEntries(gates) }) },
     { yes: flags.yes },
   );
@@ -111,6 +126,18 @@ function* create(ctx: Context, flags: FlagValues<typeof SHAPE> & { readonly yes:
       ? '* NetworkPolicies have no effect, because they need --cni=calico'
       : '* The nodes enforce NetworkPolicies',
   );
+}
+
+/** `max` and `no-limit` ask for the whole computer, and get the usual size. */
+function sizeOf({ cpus, memory }: FlagValues<typeof SHAPE>): NodeSize {
+  const isChosen = (text: string): boolean => !['', 'max', 'no-limit'].includes(text);
+  const nodeCpus = /^\d+$/.test(cpus) ? Number(cpus) : undefined;
+  const nodeMemoryGi = memoryGiIn(/^\d+$/.test(memory) ? `${memory}mb` : memory);
+  if (isChosen(cpus) && !(isNodeCpus(nodeCpus) && nodeCpus >= MIN_CPUS))
+    fail(`--cpus takes a whole number from ${MIN_CPUS} to ${MAX_NODE_CPUS}, not "${cpus}"`);
+  if (isChosen(memory) && !(isNodeMemoryGi(nodeMemoryGi) && nodeMemoryGi * 1024 >= MIN_MEMORY_MB))
+    fail(`--memory takes ${MIN_MEMORY_MB}mb to ${MAX_NODE_MEMORY_GI}g, not "${memory}"`);
+  return nodeSizeIn({ nodeCpus, nodeMemoryGi });
 }
 
 function* restart(ctx: Context): Task<void> {
