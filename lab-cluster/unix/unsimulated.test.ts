@@ -24,6 +24,7 @@ test('keeps eight short facts, each once, and a placeholder', () => {
 test.each([
   ['mysqld', 'mysql -pa -e', 'OPTIMIZE TABLE a', 'SELECT `kubelab does not simulate tea`'],
   ['postgres', 'psql -U postgres -c', 'SELECT 1 UNION SELECT 2', 'SELECT "kubelab does not simulate tea"'],
+  ['redis-server', 'redis-cli', 'XADD', 'kubelab does not simulate tea'],
   [
     'mongod',
     'mongosh --eval',
@@ -32,7 +33,7 @@ test.each([
   ],
 ])('the client of %s records a limit, but not an error with the same words', (server, client, limit, mistake) => {
   const { system, stderr } = runCommand(
-    ['sh', '-c', `${server} & sleep 1; ${client} '${mistake}'; ${client} '${limit}'`],
+    ['sh', '-c', `${server} & sleep 1; ${client} '${mistake}' >&2; ${client} '${limit}'`],
     {
       tools: servers,
       environment: { MYSQL_ROOT_PASSWORD: 'a', POSTGRES_PASSWORD: 'a' },

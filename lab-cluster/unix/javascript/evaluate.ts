@@ -3,9 +3,10 @@ import type { Task } from '../../base/sim/sim.ts';
 import { assignTo, declareTargets } from './assign.ts';
 import { createPattern } from './builtins/pattern.ts';
 import { itemsOf } from './iteration.ts';
+import { checkMissingGlobal } from './missing-parts.ts';
 import { binary, isTrue, toNumber, toText, typeOf } from './operators.ts';
 import { awaitValue, runAsync } from './promises.ts';
-import { getProperty, keyOf, keysOf } from './properties.ts';
+import { getNamedProperty, getProperty, keyOf, keysOf } from './properties.ts';
 import type { Realm } from './realm.ts';
 import type { Expression, FunctionSyntax, Property } from './syntax.ts';
 import { JsFunction, JsObject, NotSimulated, Scope, type Value } from './values.ts';
@@ -26,7 +27,7 @@ export function* evaluate(realm: Realm, node: Expression, scope: Scope): Task<Va
       if (isMissing(object, node.isOptional)) return NOTHING;
       const key = keyOf(yield* evaluate(realm, node.key, scope));
       realm.at = node.at;
-      return getProperty(realm, object, key);
+      return getNamedProperty(realm, object, key);
     }
     case 'chain': {
       const value = yield* evaluate(realm, node.value, scope);
@@ -161,7 +162,7 @@ function* evaluateCall(realm: Realm, node: Of<'call' | 'new'>, scope: Scope): Ta
     if (isMissing(self, callee.isOptional)) return NOTHING;
     const key = keyOf(yield* evaluate(realm, callee.key, scope));
     realm.at = callee.at;
-    called = getProperty(realm, isSuper ? homeOf(scope)?.prototype : self, key);
+    called = getNamedProperty(realm, isSuper ? homeOf(scope)?.prototype : self, key);
   } else called = yield* evaluate(realm, callee, scope);
   if (isMissing(called, node.isOptional)) return NOTHING;
   const given = yield* evaluateItems(realm, node.given, scope);
@@ -326,7 +327,7 @@ function evaluateNow(realm: Realm, node: Expression, scope: Scope): Value {
     const object = evaluateNow(realm, node.object, scope);
     const key = keyOf(evaluateNow(realm, node.key, scope));
     realm.at = node.at;
-    return getProperty(realm, object, key);
+    return getNamedProperty(realm, object, key);
   }
   if (node.kind !== 'binary' && node.kind !== 'logical') throw new NotSimulated(`this use of ${node.kind}`);
   const left = evaluateNow(realm, node.left, scope);
@@ -342,6 +343,7 @@ function read(realm: Realm, { name, at }: Of<'name'>, scope: Scope): Value {
   if (found === undefined) {
     if (realm.globals.properties.has(name)) return realm.globals.properties.get(name);
     if (name === 'undefined') return undefined;
+    checkMissingGlobal(name);
     throw realm.error('ReferenceError', `${name} is not defined`);
   }
   if (!found.isReady) throw realm.error('ReferenceError', `Cannot access '${name}' before initialization`);

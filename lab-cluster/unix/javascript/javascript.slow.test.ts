@@ -91,3 +91,49 @@ test('a program cannot reach the JavaScript of the lab', () => {
   );
   expect([stdout, stderr]).toEqual(['undefined function\n', expect.stringContaining('TypeError')]);
 });
+
+test('a request has its socket under the older name connection, too', () => {
+  const server = "require('http').createServer((req, res) => res.end(req.connection.remoteAddress)).listen(3000)";
+  const script = `node -e "${server}" & sleep 1; curl -s localhost:3000`;
+  expect(runCommand(['sh', '-c', script], { tools: servers }).stdout).toBe('::ffff:127.0.0.1');
+});
+
+test.each([
+  ['printf "a\\r\\nb" |', '<a>\n<b>\nclosed\n0\n'],
+  ['< /dev/null', 'closed\n0\n'],
+  ['(echo quit; sleep 5; echo late) |', 'closed\n0\n'],
+])('readline passes on the lines of %s', (input, output) => {
+  const program = `const lines = require('readline').createInterface({ input: process.stdin });
+    lines.on('line', (line) => (line === 'quit' ? lines.close() : console.log('<' + line + '>')));
+    lines.on('close', () => console.log('closed'));`;
+  const options = { tools: servers, files: { '/r.js': program } };
+  expect(runCommand(['sh', '-c', `${input} node /r.js; echo $?`], options).stdout).toBe(output);
+});
+
+test.each([
+  ["require('fs').createReadStream('/a')", 'fs.createReadStream'],
+  ["try { require('fs').renameSync('/a', '/b') } catch {}", 'fs.renameSync'],
+  ["const { promisify } = require('node:util')", 'util.promisify'],
+  ["import { spawn } from 'child_process'", 'child_process.spawn'],
+  ["require('timers')", 'the module timers'],
+  ["new URL('http://a')", 'URL'],
+  ['[2, 1].toSorted()', 'Array.prototype.toSorted'],
+  ["'a'.trimLeft()", 'String.prototype.trimLeft'],
+  ['process.stdin.on("data", console.log)', 'stream.on'],
+  ['if (require.main === module) console.log(1)', 'require.main'],
+  ["require('http').createServer().setTimeout(5)", 'server.setTimeout'],
+])('%s ends with a message about our limit', (code, part) => {
+  const { stderr, exitCode, system } = node(code);
+  expect([stderr, exitCode]).toEqual([`node: kubelab does not simulate ${part} in JavaScript\n`, 1]);
+  expect(system.unsimulated).toMatchObject([{ type: 'feature' }]);
+});
+
+test.each([
+  ["require('fs').readFileSnyc('/a')", 'readFileSnyc is not a function'],
+  ['({}).toSorted()', 'toSorted is not a function'],
+  ['URLL', 'ReferenceError: URLL is not defined'],
+])("%s stays the program's own mistake", (code, message) => {
+  const { stderr, system } = node(code);
+  expect(stderr).toContain(message);
+  expect(system.unsimulated).toEqual([]);
+});

@@ -7,8 +7,10 @@ import { addGlobals } from './builtins/globals.ts';
 import { addHost, Exit, versionOf } from './builtins/host.ts';
 import { runBody } from './execute.ts';
 import { inspect, isError } from './inspect.ts';
+import { markAs, markGlobals } from './missing-parts.ts';
 import { addFetch, httpModule, httpsModule } from './modules/http.ts';
 import { load, setLibrary } from './modules/modules.ts';
+import { readlineModule } from './modules/readline.ts';
 import { childProcessModule, fileModule, osModule, pathModule, timersModule, utilModule } from './modules/system.ts';
 import { parseJavaScript } from './parse.ts';
 import { runAsync } from './promises.ts';
@@ -48,6 +50,7 @@ export function* runNode(process: Process): Task<number> {
   addGlobals(realm);
   addHost(realm, ['/usr/local/bin/node', ...command.argv]);
   addFetch(realm);
+  markGlobals(realm);
   yield* process.useMemory(realm.memoryBytes);
   const runFile = function* (file: string, source: string): Task<Value> {
     const before = { ...place };
@@ -65,6 +68,7 @@ export function* runNode(process: Process): Task<number> {
     os: osModule,
     path: pathModule,
     process: (own: Realm) => own.globals.properties.get('process') as JsObject,
+    readline: readlineModule,
     'timers/promises': timersModule,
     util: utilModule,
   };
@@ -80,6 +84,13 @@ export function* runNode(process: Process): Task<number> {
   } catch (error) {
     return yield* reportEnd(realm, place, error);
   }
+}
+
+function requireFunction(realm: Realm): JsObject {
+  return markAs(
+    realm.function('require', (_, [name]) => load(realm, plain(name))),
+    'require',
+  );
 }
 
 function processObject(realm: Realm): JsObject {
@@ -116,7 +127,7 @@ function* runTyped(realm: Realm, place: Place): Task<number> {
   yield* process.print(`Welcome to Node.js ${versionOf(process)}.\nType ".help" for more information.\n`);
   const scope = new Scope();
   scope.variables.set('require', {
-    value: realm.function('require', (_, [name]) => load(realm, plain(name))),
+    value: requireFunction(realm),
     isConstant: false,
     isReady: true,
   });
@@ -149,10 +160,7 @@ function* runModule(realm: Realm, file: string, source: string, isExpression = f
     void scope.variables.set(name, { value, isConstant: false, isReady: true });
   define('module', module);
   define('exports', module.properties.get('exports'));
-  define(
-    'require',
-    realm.function('require', (_, [name]) => load(realm, plain(name))),
-  );
+  define('require', requireFunction(realm));
   define('__filename', file);
   define('__dirname', file.replace(/\/[^/]*$/, ''));
   const statements = parseJavaScript(source);

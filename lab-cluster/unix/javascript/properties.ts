@@ -1,4 +1,5 @@
 // Reads and changes the properties of JavaScript values.
+import { checkMissingProperty } from './missing-parts.ts';
 import type { Realm } from './realm.ts';
 import { JsArray, JsBuffer, JsCollection, JsFunction, JsObject, type Value } from './values.ts';
 
@@ -14,15 +15,7 @@ export function getProperty(realm: Realm, object: Value, key: string): Value {
     if (/^\d+$/.test(key)) return object[Number(key)];
     return find(realm, realm.prototypes.String, key, object);
   }
-  if (!(object instanceof JsObject)) {
-    const prototype =
-      typeof object === 'number'
-        ? realm.prototypes.Number
-        : typeof object === 'bigint'
-          ? realm.prototypes.BigInt
-          : realm.prototypes.Boolean;
-    return find(realm, prototype, key, object);
-  }
+  if (!(object instanceof JsObject)) return find(realm, prototypeOfSimple(realm, object), key, object);
   if (object instanceof JsArray) {
     if (key === 'length') return object.items.length;
     if (/^\d+$/.test(key)) return object.items[Number(key)];
@@ -31,6 +24,20 @@ export function getProperty(realm: Realm, object: Value, key: string): Value {
   if (object instanceof JsCollection && key === 'size') return object.entries.size;
   if (object instanceof JsFunction && key === 'name' && !object.properties.has(key)) return object.name;
   return find(realm, object, key, object);
+}
+
+/** Reads a property that the program itself names, and ends the program if only the real Node has it. */
+export function getNamedProperty(realm: Realm, object: Value, key: string): Value {
+  const value = getProperty(realm, object, key);
+  if (value === undefined)
+    checkMissingProperty(object instanceof JsObject ? object : prototypeOfSimple(realm, object), key);
+  return value;
+}
+
+function prototypeOfSimple({ prototypes }: Realm, value: Value): JsObject {
+  if (typeof value === 'string') return prototypes.String;
+  if (typeof value === 'number') return prototypes.Number;
+  return typeof value === 'bigint' ? prototypes.BigInt : prototypes.Boolean;
 }
 
 function find(realm: Realm, from: JsObject | undefined, key: string, self: Value): Value {

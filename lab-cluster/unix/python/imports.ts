@@ -28,14 +28,19 @@ export function setLibrary(run: Interpreter, library: Library): void {
 }
 
 /** Modules of Python that the interpreter does not have. */
-const MISSING = `abc  array ast asyncio atexit bisect calendar cmath codecs concurrent configparser   csv ctypes curses
-  decimal difflib dis email enum errno fcntl filecmp fileinput fnmatch fractions ftplib gc getopt getpass gettext glob gzip 
- heapq hmac html http.client http.cookies imaplib importlib inspect  ipaddress keyword linecache locale lzma mimetypes mmap 
- operator pathlib pdb pickle pprint profile pwd queue  readline resource sched secrets select selectors shelve shlex  smtplib sqlite3
-  stat  struct symtable sysconfig syslog tarfile telnetlib tempfile textwrap timeit tkinter token tokenize trace types typing
- unicodedata unittest urllib.robotparser venv warnings weakref webbrowser xml xmlrpc zipfile zlib zoneinfo`.split(
-  /\s+/,
-);
+const MISSING = `abc array ast asyncio atexit bdb binascii bisect builtins bz2 cProfile calendar cmath cmd
+  code codecs codeop collections.abc colorsys compileall concurrent configparser contextvars copyreg csv ctypes
+  curses dbm decimal difflib dis doctest email encodings ensurepip enum errno faulthandler fcntl filecmp
+  fileinput fnmatch fractions ftplib gc genericpath getopt getpass gettext glob graphlib grp gzip heapq hmac
+  html http.client http.cookiejar http.cookies imaplib importlib inspect ipaddress json.decoder json.tool
+  keyword linecache locale logging.config logging.handlers lzma mailbox marshal mimetypes mmap modulefinder
+  multiprocessing.dummy multiprocessing.pool netrc ntpath numbers opcode operator optparse pathlib pdb pickle
+  pickletools pkgutil plistlib poplib posix posixpath pprint profile pstats pty pwd py_compile pyclbr pydoc
+  pyexpat queue quopri readline reprlib resource rlcompleter runpy sched secrets select selectors shelve shlex
+  site smtplib sqlite3 stat stringprep struct symtable sysconfig syslog tabnanny tarfile telnetlib tempfile
+  termios textwrap timeit tkinter token tokenize tomllib trace tracemalloc tty turtle types unicodedata unittest
+  urllib.response urllib.robotparser venv warnings wave weakref webbrowser wsgiref xml xmlrpc zipapp zipfile
+  zipimport zlib zoneinfo`.split(/\s+/);
 
 export function* importModule(run: Interpreter, name: string): Task<Module> {
   const known = run.modules.get(name);
@@ -62,11 +67,12 @@ function* loadModule(run: Interpreter, name: string): Task<Module> {
   }
   const isPackage = Object.keys({ ...library.built, ...library.written }).some((each) => each.startsWith(`${name}.`));
   if (isPackage) return new Module(name, new Map<string, Value>());
-  if (MISSING.includes(name)) throw new NotSimulated(`the module ${name}`);
   const path = `${library.folder}/${name.replaceAll('.', '/')}`;
   for (const file of [`${path}.py`, `${path}/__init__.py`]) {
     const content = run.process.files.readFile(toBytes(file));
     if (content.ok) return yield* library.runModule(run, name, file, parsePython(toText(content.value)));
   }
+  // The program's own files come first, as in `sys.path`.
+  if (MISSING.includes(name)) throw new NotSimulated(`the module ${name}`);
   throw new PyError(createException('ModuleNotFoundError', `No module named '${name}'`));
 }

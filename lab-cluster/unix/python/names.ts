@@ -1,6 +1,6 @@
 // Finds the variables of a Python program: those of the function, of the functions around it, of the module, and the
 // built-in ones.
-import { raise } from './errors.ts';
+import { NotSimulated, raise } from './errors.ts';
 import type { Frame, Interpreter } from './interpreter.ts';
 import type { Span } from './syntax.ts';
 import type { Scope, Value } from './values.ts';
@@ -17,6 +17,7 @@ export function lookUp(run: Interpreter, frame: Frame, name: string, at: Span): 
   if (own.locals?.has(name) === true) {
     return raise('UnboundLocalError', `cannot access local variable '${name}' where it is not associated with a value`);
   }
+  if (MISSING_BUILTINS.includes(name)) throw new NotSimulated(name);
   const similar = [...run.builtins.keys()].find((each) => each.toLowerCase() === name.toLowerCase());
   const forgotten = run.modules.has(name) || MODULES.has(name) ? `. Did you forget to import '${name}'?` : '';
   return raise(
@@ -24,6 +25,12 @@ export function lookUp(run: Interpreter, frame: Frame, name: string, at: Span): 
     `name '${name}' is not defined${similar === undefined ? forgotten : `. Did you mean: '${similar}'?`}`,
   );
 }
+
+/** Built-in names of Python that the interpreter does not have. */
+const MISSING_BUILTINS = `BaseExceptionGroup BytesWarning EncodingWarning EnvironmentError ExceptionGroup
+  FutureWarning ImportWarning PendingDeprecationWarning ResourceWarning StopAsyncIteration SyntaxWarning
+  SystemError TabError UnicodeTranslateError UnicodeWarning aiter anext ascii breakpoint compile complex delattr
+  globals help locals memoryview super __import__`.split(/\s+/);
 
 const MODULES = new Set([
   'os',

@@ -184,3 +184,13 @@ test('a handler for SIGTERM ends the program in its own way', () => {
     runCommand(['sh', '-c', `python3 -c "${code}" & sleep 2; kill $!; wait $!; echo $?`], { tools: servers }).stdout,
   ).toBe('5\n');
 });
+
+test.each([
+  ['memoryview(b"")', 'kubelab does not simulate memoryview in Python'],
+  ['import tomllib', 'kubelab does not simulate the module tomllib in Python'],
+  ['import logging.handlers', 'kubelab does not simulate the module logging.handlers in Python'],
+  ['memoryveiw(b"")', "NameError: name 'memoryveiw' is not defined"],
+  ['import tomlib', "ModuleNotFoundError: No module named 'tomlib'"],
+])('%s is reported as our limit only if Python has it', (code, message) => {
+  expect(python(code).stderr).toContain(message);
+});

@@ -3,6 +3,7 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText as decode } from '../../bytes.ts';
 import type { Signal } from '../../program.ts';
 import { formatLog } from '../inspect.ts';
+import { markAs } from '../missing-parts.ts';
 import { toText } from '../operators.ts';
 import { createPromise, resolve } from '../promises.ts';
 import type { Realm } from '../realm.ts';
@@ -150,8 +151,9 @@ function processObject(realm: Realm, argv: readonly string[]): JsObject {
     env: environment,
     pid: process.pid,
     platform: 'linux',
-    stderr: stream(2),
-    stdout: stream(1),
+    stderr: markAs(stream(2), 'stream'),
+    stdin: markAs(realm.object({ fd: 0 }), 'stream'),
+    stdout: markAs(stream(1), 'stream'),
     version: versionOf(process),
     versions: realm.object({ node: versionOf(process).slice(1) }),
   };

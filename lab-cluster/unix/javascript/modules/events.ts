@@ -1,5 +1,6 @@
 // Event emitters, which servers, requests and responses are.
 import type { Task } from '../../../base/sim/sim.ts';
+import { markAs } from '../missing-parts.ts';
 import { toText } from '../operators.ts';
 import type { Realm } from '../realm.ts';
 import { JsFunction, JsObject, Thrown, type Value } from '../values.ts';
@@ -47,7 +48,7 @@ export function addEvents(realm: Realm, object: JsObject): JsObject {
     },
     methods,
   );
-  object.prototype = methods;
+  object.prototype = markAs(methods, 'emitter');
   return object;
 }
 

@@ -13,6 +13,7 @@ import type { Listener } from '../../network.ts';
 import { isLoopback } from '../../sockets/loopback.ts';
 import { resolveHost } from '../../sockets/resolver.ts';
 import { parseJson } from '../builtins/json.ts';
+import { markAs } from '../missing-parts.ts';
 import { toText } from '../operators.ts';
 import { createPromise, reject, resolve } from '../promises.ts';
 import { getProperty, keysOf } from '../properties.ts';
@@ -61,7 +62,7 @@ type Scheme = 'http' | 'https';
 
 function createServer(realm: Realm, options: readonly Value[], scheme: Scheme): JsObject {
   const handler = options.find((value) => value instanceof JsFunction);
-  const server = addEvents(realm, realm.object());
+  const server = markAs(addEvents(realm, realm.object()), 'server');
   if (handler !== undefined) realm.callNow(getProperty(realm, server, 'on'), server, ['request', handler]);
   let port = 0;
   let stop = (): void => {};
@@ -155,9 +156,10 @@ function incoming(realm: Realm, { method, target, headers, body, client }: HttpR
     'headers',
     realm.object(Object.fromEntries(headers.map(([name, value]) => [name.toLowerCase(), decode(value)]))),
   );
-  request.properties.set('socket', realm.object({ remoteAddress: `::ffff:${client.replace(/:\d+$/, '')}` }));
+  const socket = markAs(realm.object({ remoteAddress: `::ffff:${client.replace(/:\d+$/, '')}` }), 'socket', 'stream');
+  request.properties.set('socket', socket).set('connection', socket);
   deliverBody(realm, request, body);
-  return request;
+  return markAs(request, 'request', 'stream');
 }
 
 /** The events `data` and `end`, when the program has had time to listen to them. */
@@ -172,6 +174,7 @@ function outgoing(realm: Realm, answer: Promised<HttpResponse>): JsObject {
   const headers = new Map<string, readonly [string, string]>();
   let body = '';
   const response = addEvents(realm, realm.object({ statusCode: 200, headersSent: false, writableEnded: false }));
+  markAs(response, 'response', 'stream');
   const setHeaders = (given: Value): void => {
     for (const [name, value] of headersFrom(realm, given)) headers.set(name.toLowerCase(), [name, value]);
   };
@@ -278,7 +281,7 @@ function startRequest(realm: Realm, { target, options, callback, endsItself }: S
     target === undefined
       ? `http://${toText(realm, host)}:${toText(realm, option('port') ?? 80)}${toText(realm, option('path') ?? '/')}`
       : toText(realm, target);
-  const request = addEvents(realm, realm.object());
+  const request = markAs(addEvents(realm, realm.object()), 'request', 'response', 'stream');
   let body = '';
   const start = (): void => {
     const method = toText(realm, option('method') ?? 'GET');
@@ -299,7 +302,10 @@ function startRequest(realm: Realm, { target, options, callback, endsItself }: S
             Object.fromEntries(response.headers.map(([name, value]) => [name.toLowerCase(), decode(value)])),
           ),
         );
-        realm.functions({ resume: (self) => self, setEncoding: (self) => self }, message);
+        realm.functions(
+          { resume: (self) => self, setEncoding: (self) => self },
+          markAs(message, 'response', 'request', 'stream'),
+        );
         if (callback !== undefined) yield* realm.call(callback, request, [message]);
         yield* emit(realm, request, 'response', [message]);
         deliverBody(realm, message, response.body);
@@ -368,8 +374,8 @@ function responseObject(realm: Realm, url: string, { status, headers, body }: Cl
     status,
     statusText: reasonOf(status),
     url,
-    headers: realm.functions({ get }),
+    headers: markAs(realm.functions({ get }), 'Headers'),
   }))
     made.properties.set(key, value);
-  return made;
+  return markAs(made, 'Response');
 }

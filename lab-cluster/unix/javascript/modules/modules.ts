@@ -2,7 +2,8 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText as decode } from '../../bytes.ts';
 import { parseJson } from '../builtins/json.ts';
-import { getProperty } from '../properties.ts';
+import { isBuiltIn, markAs } from '../missing-parts.ts';
+import { getNamedProperty } from '../properties.ts';
 import type { Realm } from '../realm.ts';
 import type { Statement } from '../syntax.ts';
 import { JsObject, NotSimulated, type Scope, type Value } from '../values.ts';
@@ -22,7 +23,7 @@ export function setLibrary(realm: Realm, library: Library): void {
 
 /** Modules of Node that the interpreter does not have. */
 const MISSING =
-  /^(?:assert|async_hooks|buffer|cluster|crypto|dgram|diagnostics_channel|dns|domain|events|http2|inspector|module|net|perf_hooks|punycode|querystring|readline|repl|sqlite|stream|string_decoder|test|tls|tty|url|v8|vm|wasi|worker_threads|zlib)(?:\/|$)/;
+  /^(?:assert|async_hooks|buffer|cluster|console|constants|crypto|dgram|diagnostics_channel|dns|domain|events|http2|inspector|module|net|perf_hooks|path|punycode|querystring|readline|repl|sqlite|stream|string_decoder|test|timers|tls|trace_events|tty|url|util|v8|vm|wasi|worker_threads|zlib)(?:\/|$)/;
 
 export function* load(realm: Realm, name: string): Task<Value> {
   const found = libraries.get(realm);
@@ -34,7 +35,7 @@ export function* load(realm: Realm, name: string): Task<Value> {
   if (loaded.has(path)) return loaded.get(path);
   if (make !== undefined) {
     const module = make(realm);
-    loaded.set(path, module);
+    loaded.set(path, isBuiltIn(plain) ? markAs(module, plain) : module);
     return module;
   }
   if (MISSING.test(plain)) throw new NotSimulated(`the module ${plain}`);
@@ -78,7 +79,7 @@ export function* importNames(
   for (const { name: wanted, as } of names) {
     const own =
       module instanceof JsObject && module.properties.has('default') ? module.properties.get('default') : module;
-    const value = wanted === '*' ? module : wanted === 'default' ? own : getProperty(realm, module, wanted);
+    const value = wanted === '*' ? module : wanted === 'default' ? own : getNamedProperty(realm, module, wanted);
     scope.variables.set(as, { value, isConstant: true, isReady: true });
   }
 }

@@ -6,6 +6,7 @@ import type { Attempt, OpenFile } from '../../open-file.ts';
 import { readAll } from '../../read-all.ts';
 import { delay } from '../builtins/host.ts';
 import { formatLog, inspect } from '../inspect.ts';
+import { markAs } from '../missing-parts.ts';
 import { toText } from '../operators.ts';
 import { createPromise, reject, resolve } from '../promises.ts';
 import { getProperty } from '../properties.ts';
@@ -75,7 +76,7 @@ function fileCalls(realm: Realm): Readonly<Record<string, Call>> {
         gid: facts.gid,
       }))
         made.properties.set(key, value);
-      return made;
+      return markAs(made, 'stats');
     },
     unlink(_, [name]) {
       checked(realm, files.remove(toBytes(path(name))), 'unlink', path(name));
@@ -142,7 +143,7 @@ export function fileModule(realm: Realm): JsObject {
       return promise;
     },
   ]);
-  module.properties.set('promises', realm.functions(Object.fromEntries(promises)));
+  module.properties.set('promises', markAs(realm.functions(Object.fromEntries(promises)), 'fs/promises'));
   return module;
 }
 

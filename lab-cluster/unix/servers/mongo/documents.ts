@@ -1,6 +1,7 @@
 // Finds and changes documents as MongoDB does it: filters, updates, order and projections.
 import type { Bytes } from '../../program.ts';
-import { type Document, plainText, ShellError, type Value } from './shell-language.ts';
+import { ShellError, unknownName } from './missing-parts.ts';
+import { type Document, plainText, type Value } from './shell-language.ts';
 
 /** `{ price: { $gt: 3 }, 'owner.name': 'ann' }` */
 export function matchesFilter(document: Document, filter: Document): boolean {
@@ -38,7 +39,7 @@ function fits(value: Value | undefined, operator: Bytes, operand: Value): boolea
     case '$regex':
       return typeof value === 'string' && new RegExp(plainText(operand)).test(value);
     default:
-      throw new ShellError(`MongoServerError: unknown operator: ${operator}`);
+      throw unknownName('operator', operator, `MongoServerError: unknown operator: ${operator}`);
   }
 }
 
@@ -107,7 +108,7 @@ function changedValue(value: Value | undefined, operator: Bytes, operand: Value)
     case '$addToSet':
       return list.some((item) => equals(item, operand)) ? list : [...list, operand];
     default:
-      throw new ShellError(`MongoServerError: Unknown modifier: ${operator}.`);
+      throw unknownName('operator', operator, `MongoServerError: Unknown modifier: ${operator}.`);
   }
 }
 

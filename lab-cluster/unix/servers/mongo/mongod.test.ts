@@ -65,3 +65,23 @@ test('answers a ping, and nothing else without the password', () => {
     '{ ok: 1 }\n[]\n',
   );
 });
+
+test.each([
+  ['4.4.29', 'WriteResult({ "nInserted" : 1 })'],
+  ['8.0.13', "{ acknowledged: true, insertedIds: { '0': 1 } }"],
+])('the old insert stores a document in MongoDB %s', (version, result) => {
+  const lines = ['db.fruit.insert({ _id: 1, kind: "quince" })', 'db.fruit.distinct("kind")'];
+  expect(shell(lines, { MONGO_VERSION: version }).stdout).toBe(`${result}\n[ 'quince' ]\n`);
+});
+
+test.each([
+  ['db.a.aggregate([])', 'kubelab does not simulate aggregate'],
+  ['db.createUser({})', 'kubelab does not simulate createUser'],
+  ['db.a.find({ b: { $size: 1 } })', 'kubelab does not simulate $size'],
+  ['show users', 'kubelab does not simulate show'],
+  ['db.a.agregate([])', 'TypeError: db.a.agregate is not a function'],
+  ['db.craeteUser({})', 'TypeError: db.craeteUser is not a function'],
+  ['db.a.find({ b: { $sise: 1 } })', 'MongoServerError: unknown operator: $sise'],
+])('%s is reported as our limit only if MongoDB has it', (line, message) => {
+  expect(shell(['db.a.insertOne({ b: [1] })', line]).stderr).toBe(`${message}\n`);
+});

@@ -10,9 +10,10 @@ import { defineServer } from '../../tool.ts';
 import { optionValue, portNumber } from '../option-values.ts';
 import { encodeReply, type Reply, RespReader } from '../redis/protocol.ts';
 import { isDocument, matchesFilter, projected, sorted, updated } from './documents.ts';
-import { type Document, parseShell, plainText, printed, ShellError, type Step, type Value } from './shell-language.ts';
+import { notSimulated, ShellError, unknownName } from './missing-parts.ts';
+import { type Document, parseShell, plainText, printed, type Step, type Value } from './shell-language.ts';
 import { writeDataFile } from '../data-file.ts';
-import { isLimitError, limitError } from '../../unsimulated.ts';
+import { isLimitError } from '../../unsimulated.ts';
 
 export const MONGO_PORT = 27_017;
 const INITIAL_SCRIPTS = '/docker-entrypoint-initdb.d';
@@ -130,10 +131,6 @@ function run(request: Request, text: Bytes, origin: Bytes | undefined): Reply {
   }
 }
 
-function notSimulated(what: string, prefix = ''): ShellError {
-  return limitError(what, (message) => new ShellError(prefix + message));
-}
-
 function holds(request: Request, condition: Bytes): boolean {
   const alternatives = condition.replace(/^\((.*)\)$/, '$1').split('||');
   return alternatives
@@ -146,8 +143,8 @@ function runSteps(request: Request, [first, ...steps]: readonly Step[]): Bytes {
   if (first?.name === 'print' || first?.name === 'printjson')
     return (first.args ?? []).map((each) => (typeof each === 'string' ? each : printed(each))).join(' ');
   if (first?.name !== 'db')
-    throw first?.args === undefined && first?.name !== 'rs'
-      ? new ShellError(`ReferenceError: ${first?.name} is not defined`)
+    throw first?.args === undefined
+      ? unknownName('global', first?.name ?? '', `ReferenceError: ${first?.name} is not defined`)
       : notSimulated(first.name);
   const [next, ...rest] = steps;
   if (next === undefined) return request.database;
@@ -155,6 +152,8 @@ function runSteps(request: Request, [first, ...steps]: readonly Step[]): Bytes {
     return runSteps({ ...request, database: plainText(next.args?.[0]) }, [first, ...rest]);
   const ofDatabase = next.args === undefined ? undefined : runOnDatabase(request, next);
   if (ofDatabase !== undefined) return shown(ofDatabase, rest);
+  if (next.args !== undefined && next.name !== 'getCollection')
+    throw unknownName('database', next.name, `TypeError: db.${next.name} is not a function`);
   const target = next.name === 'getCollection' ? plainText(next.args?.[0]) : next.name;
   const [method, ...further] = rest;
   if (method?.args === undefined) return `${request.database}.${target}`;
@@ -223,6 +222,8 @@ class Collection {
       case 'insertOne':
       case 'insertMany':
         return this.#insert(args[0] ?? null);
+      case 'insert':
+        return this.#insertAsOldShell(args[0] ?? null);
       case 'find':
         return this.#find(matching, second, further);
       case 'findOne':
@@ -255,7 +256,7 @@ class Collection {
           .map(([field, direction]) => `${field}_${plainText(direction)}`)
           .join('_');
       default:
-        throw notSimulated('it', `TypeError: db.${this.#name}.${name} is not a function, or `);
+        throw unknownName('collection', name, `TypeError: db.${this.#name}.${name} is not a function`);
     }
   }
 
@@ -284,6 +285,15 @@ class Collection {
     return Array.isArray(given)
       ? { acknowledged: true, insertedIds: Object.fromEntries(ids.entries()) }
       : { acknowledged: true, insertedId: ids[0] ?? null };
+  }
+
+  /** The old `insert` takes one document or a list. Images before MongoDB 5 have only the shell `mongo`. */
+  #insertAsOldShell(given: Value): Value {
+    const documents = Array.isArray(given) ? (given as readonly Value[]) : [given];
+    const result = this.#insert(documents);
+    if (!/^[1-4]\b/.test(versionOf(this.#request.worker))) return result;
+    // Simplified: the real result for a list has further counts, which are all 0.
+    return `${Array.isArray(given) ? 'BulkWriteResult' : 'WriteResult'}({ "nInserted" : ${documents.length} })`;
   }
 
   /** The time in seconds, then random digits. */

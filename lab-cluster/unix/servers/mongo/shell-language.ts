@@ -2,7 +2,7 @@
 // arguments as values.
 // Simplified: the language has no variables, functions or loops.
 import type { Bytes } from '../../program.ts';
-import { limitError } from '../../unsimulated.ts';
+import { notSimulated, ShellError, unknownName } from './missing-parts.ts';
 
 /** A value of a document. Dates and object ids are objects with one key, as in Extended JSON. */
 export type Value = Bytes | number | boolean | null | readonly Value[] | Document;
@@ -15,8 +15,6 @@ export interface Step {
   readonly name: Bytes;
   readonly args?: readonly Value[];
 }
-
-export class ShellError extends Error {}
 
 const TOKEN =
   /\s+|\/\/[^\n]*|(?<text>'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`)|(?<number>-?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)|(?<name>[A-Za-z_$][\w$]*)|(?<sign>[{}[\](),:;.])/gy;
@@ -47,7 +45,7 @@ function tokensOf(text: Bytes): readonly Token[] {
     else if (sign !== undefined) tokens.push({ kind: 'sign', text: sign });
   }
   if (/[=+*<>!&|?/]/.test(text.charAt(at)))
-    throw limitError('variables and operators in mongosh. Use plain calls on db', (message) => new ShellError(message));
+    throw notSimulated('variables and operators in mongosh. Use plain calls on db');
   if (at < text.length) throw new ShellError(`SyntaxError: Unexpected character '${text.charAt(at)}'.`);
   return tokens;
 }
@@ -90,7 +88,7 @@ class ShellParser {
     if (text === 'ObjectId') return { $oid: first };
     if (text === 'ISODate' || text === 'Date') return { $date: first };
     if (/^(?:Number(?:Int|Long|Decimal)|Int32|Long|Double)$/.test(text)) return Number(first);
-    throw new ShellError(`ReferenceError: ${text} is not defined`);
+    throw unknownName('global', text, `ReferenceError: ${text} is not defined`);
   }
 
   #document(): Document {

@@ -11,6 +11,7 @@ import { defineServer } from '../../tool.ts';
 import { refusedLogin } from '../database-faults.ts';
 import { Channels } from './channels.ts';
 import { keyCommand, runKeyCommand } from './commands.ts';
+import { missingCommand } from './missing-commands.ts';
 import { encodeReply, OK, type Reply, RespReader } from './protocol.ts';
 import { refusalOf } from './refusals.ts';
 import { SavedKeys } from './saved-keys.ts';
@@ -283,9 +284,11 @@ class RedisServer {
         this.#process.system.kill(this.#process.pid, 'TERM', this.#process);
         return undefined;
       default:
-        return {
-          error: `ERR unknown command '${typed}', with args beginning with: ${values.map((value) => `'${value}' `).join('')}`,
-        };
+        return (
+          (isSentinel ? undefined : missingCommand(name)) ?? {
+            error: `ERR unknown command '${typed}', with args beginning with: ${values.map((value) => `'${value}' `).join('')}`,
+          }
+        );
     }
   }
 

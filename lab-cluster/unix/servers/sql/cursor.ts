@@ -1,6 +1,7 @@
 // Moves through the tokens of a statement. What it does not expect is a syntax error.
 import type { Bytes } from '../../program.ts';
 import { syntaxError } from './errors.ts';
+import { missingSyntax } from './missing-parts.ts';
 import { type Token, tokensOf } from './tokens.ts';
 import type { Dialect } from './values.ts';
 
@@ -83,6 +84,10 @@ export class Cursor {
 
   fail(): never {
     const { at, end } = this.peek();
-    throw syntaxError(this.dialect, this.statement, at, this.statement.slice(at, end));
+    const { dialect, statement } = this;
+    throw (
+      missingSyntax(dialect, statement, [this.#tokens[this.#at - 1]?.at ?? at, at]) ??
+      syntaxError(dialect, statement, at, statement.slice(at, end))
+    );
   }
 }

@@ -14,6 +14,7 @@ import { Cursor } from './cursor.ts';
 import { definitionOf, dumpOf } from './dump.ts';
 import { alterTable, emptyTable, parseDefinitions } from './define-table.ts';
 import { noDatabase, noTable, SqlError, unsupported } from './errors.ts';
+import { asLimitOfSystemTables } from './missing-parts.ts';
 import type { Field, RowSet, Scope } from './evaluate.ts';
 import { parseSelect } from './parse-query.ts';
 import { type QuerySources, runSelect } from './run-select.ts';
@@ -94,7 +95,11 @@ export function runStatement(session: SqlSession, text: Bytes): SqlResult {
   const found = statements.find(([words]) => cursor.accept(...words.split(' ')));
   if (found !== undefined) {
     const [words, run] = found;
-    return words === 'select' ? run(new Cursor(text.trim(), session.dialect), session) : run(cursor, session);
+    try {
+      return run(words === 'select' ? new Cursor(text.trim(), session.dialect) : cursor, session);
+    } catch (error) {
+      throw asLimitOfSystemTables(session.dialect, text, error);
+    }
   }
   if (KNOWN.test(text.trim())) throw unsupported(session.dialect, `statement: ${text.trim().slice(0, 80)}`);
   return cursor.fail();

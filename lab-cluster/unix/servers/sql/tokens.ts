@@ -1,6 +1,7 @@
 // Splits a SQL statement into words, texts, numbers and signs.
 import type { Bytes } from '../../program.ts';
 import { syntaxError } from './errors.ts';
+import { missingSyntax } from './missing-parts.ts';
 import type { Dialect } from './values.ts';
 
 export interface Token {
@@ -37,7 +38,8 @@ export function tokensOf(statement: Bytes, dialect: Dialect): readonly Token[] {
   while (at < statement.length) {
     pattern.lastIndex = at;
     const match = pattern.exec(statement);
-    if (match === null) throw syntaxError(dialect, statement, at, statement.charAt(at));
+    if (match === null)
+      throw missingSyntax(dialect, statement, [at, at]) ?? syntaxError(dialect, statement, at, statement.charAt(at));
     const { space, text, quoted, number, name, sign } = match.groups ?? {};
     const end = at + match[0].length;
     if (text !== undefined) tokens.push({ kind: 'text', text: unquoted(text, dialect), at, end });

@@ -2,6 +2,7 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Process } from '../../program.ts';
+import { UNSUPPORTED } from '../../servers/redis/missing-commands.ts';
 import { encodeReply, type Reply, RespReader } from '../../servers/redis/protocol.ts';
 import { openConnection, type OpenConnection } from '../../sockets/descriptors.ts';
 import { resolveHost } from '../../sockets/resolver.ts';
@@ -93,6 +94,8 @@ class Client {
       return false;
     }
     const { reply } = answer;
+    if (typeof reply === 'object' && 'error' in reply && reply.error.startsWith(UNSUPPORTED))
+      this.#process.record({ type: 'feature', text: reply.error.slice(UNSUPPORTED.length) });
     yield* this.#process.print(`${this.#isFormatted ? formatted(reply, '') : plain(reply)}\n`);
     return true;
   }
