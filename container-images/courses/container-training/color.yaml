@@ -1,8 +1,10 @@
 # A page whose colour is the first word of the pod's name.
+# Simplified: it ignores the variables for slow requests, queues and draining.
 image: jpetazzo/color
 describedTags: [latest]
 sizeMB: 8
 ports: [80]
+portFrom: [PORT]
 startTime: 20ms
 memory: 3Mi
 contents: busybox
