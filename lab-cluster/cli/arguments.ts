@@ -40,6 +40,7 @@ import type { DownloadFlags } from '../host/node/downloads/node-downloads.ts';
 import { DOWNLOAD_FLAGS, downloadArguments } from './download-arguments.ts';
 import { DRAW_FLAGS, type DrawArguments, drawArguments } from './draw-arguments.ts';
 import { NODE_SIZE_FLAGS, nodeSizeArguments } from './node-size-arguments.ts';
+import { type InitArguments, parseInit } from './init-arguments.ts';
 import { podLimitProblem } from './pod-limit-argument.ts';
 import { keyOf } from './project-request.ts';
 import { MAX_NODES, OVERVIEW, USAGE } from './usage.ts';
@@ -156,6 +157,7 @@ export type Arguments =
   | ClusterCommand
   | WhatIfArguments
   | ConfirmArguments
+  | InitArguments
   | ExplainArguments
   | CourseArguments
   | SessionArguments
@@ -282,6 +284,7 @@ type Parsed =
   | ClusterCommand
   | WhatIfArguments
   | ConfirmArguments
+  | InitArguments
   | ExplainArguments
   | CourseArguments
   | SessionArguments
@@ -344,6 +347,7 @@ function parse(command: Command, rest: readonly string[]): Parsed {
       ? parsed
       : { ...parsed, kubeconfig: expandPath(parsed.kubeconfig) };
   }
+  if (command === 'init') return parseInit(rest);
   if (command === 'confirm') {
     const parsed = parseConfirm(rest);
     return typeof parsed === 'string' ? parsed : { ...parsed, folder: expandPath(parsed.folder) };

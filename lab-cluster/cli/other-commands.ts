@@ -13,6 +13,7 @@ import { gradeClass } from './class/grade-class.ts';
 import { answerOrders } from './class/grader-thread.ts';
 import { grade } from './grade.ts';
 import { showManual } from './help.ts';
+import { init } from './init.ts';
 import { kubectlMismatch } from './kubeconfig-files.ts';
 import { checkLessons } from './lesson.ts';
 import { buildPage } from './page/page.ts';
@@ -60,6 +61,8 @@ async function runOtherCommand(args: OtherArguments, output: Output, signals?: S
       return explain(args, output);
     case 'try':
       return runTry(args, output);
+    case 'init':
+      return init(args, output);
     case 'confirm':
       return confirm(args, output);
     case 'test':

@@ -18,11 +18,13 @@ import { CONFIRM_USAGE } from '../features/cluster-commands/confirm.ts';
 import { EXPLAIN_USAGE } from '../features/cluster-commands/explain.ts';
 import { TRY_USAGE } from '../features/cluster-commands/try-usage.ts';
 import { AS_IN_CONFIG, RELEASE_SYNOPSIS, releaseUsage } from '../features/cluster-commands/release-arguments.ts';
+import { INIT_USAGE } from './init-arguments.ts';
 
 /** Kubernetes supports no more. */
 export const MAX_NODES = 5000;
 
 export const OVERVIEW = `kubelab simulates Kubernetes ${BASE_RELEASE.minor} to ${NEWEST_RELEASE.minor}. For manifests, charts and overlays:
+  init [FOLDER]        write manifests from a Compose file or a Dockerfile
   try [FOLDER]         does it work? With --from main: does a change do harm?
   check FILE…          for a quick lint: errors and warnings, without a cluster
   run FILE…            to learn what each component does when you apply them
@@ -43,8 +45,7 @@ Work with the cluster of "kubelab serve":
   packet KIND/NAME     send a packet to a Service or pod, and print its path
   traffic ACTION       send steady requests to a Service, Ingress or route
   fault ACTION         inject a fault, see its effect, and repair it
-  machine NODE ACTION  switch a machine off or on, unplug it or fill its disk
-  component NAME …     stop or start a component, such as kube-scheduler
+  machine|component …  stop or start a machine, or a part such as the scheduler
   worker|control-plane add or remove a node of that kind
   save FILE            save the cluster and its history as a session file
 Teach:
@@ -339,6 +340,7 @@ export const USAGE = {
   try: TRY_USAGE.replace('[--all]', '[--from OLD] [--all]')
     .replace('or json', 'or json; for CI, sarif or github')
     .replace('\nExits', `\n${CHANGE_USAGE}\n\n${DOWNLOAD_USAGE}\n\n${FLAGS_OF_RUN}\n\nExits`),
+  init: INIT_USAGE,
   confirm: CONFIRM_USAGE,
   run: RUN_USAGE,
   serve: SERVE_USAGE,

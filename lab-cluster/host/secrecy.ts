@@ -108,6 +108,7 @@ const RULES: { readonly [M in LabMethod]: Rule<LabMethods[M]['result']> } = {
   withStandIns: HARMLESS,
   offerStandIns: HARMLESS,
   projectFacts: HARMLESS,
+  projectFromCompose: HARMLESS,
   projectPlan: HARMLESS,
   projectVersions: HARMLESS,
   supplyProject: HARMLESS,

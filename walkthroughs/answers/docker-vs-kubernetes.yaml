@@ -5,12 +5,10 @@ asked:
   - Docker Compose vs Kubernetes
   - Docker Swarm vs Kubernetes
   - What is Kubernetes, and why do I need it?
-  - Convert a docker-compose file
   - What is container orchestration?
   - minikube vs kind vs k3s vs kubeadm
   - minikube vs Kubernetes
   - Is Kubernetes overkill for a small project on a single server?
-  - Migrate from Docker Compose
 text: |
   These tools work at different sizes. **Docker** builds images and runs containers on one machine. **Compose** starts several of them from one file. **Kubernetes** runs containers across many machines.
 
@@ -18,7 +16,7 @@ text: |
 
   So stay with Compose while one machine is enough. Move to Kubernetes when you must survive a failed machine, or when many teams share servers.
 
-  You keep your images when you move. Kubernetes runs whatever Docker builds, although its nodes usually use [another runtime](answers/container-runtime). Each Compose service becomes a Deployment and a Service, and a named volume becomes a PersistentVolumeClaim (PVC). The tool Kompose drafts these files for you, but it only makes a Service if you've listed ports.
+  You keep your images when you move. Kubernetes runs whatever Docker builds, although its nodes usually use [another runtime](answers/container-runtime). Each Compose service becomes a Deployment and a Service, and a named volume becomes a PersistentVolumeClaim (PVC). kubelab can [write these files for you](answers/convert-compose).
 
   You'll also meet minikube, kind, k3s and kubeadm. They're all ways to get a cluster: the first two on your own computer, and the other two on servers.
 docs:

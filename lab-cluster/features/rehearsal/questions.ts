@@ -34,7 +34,15 @@ export function questionsOf(setup: Setup, seen: readonly Reported[]): readonly Q
   return [...fileQuestions(files, asked).map(remarkOf), ...predicted.map((mistake) => predictedRemark(mistake, files))];
 }
 
-function filesOf({ release, choice = {}, leftOut, images, ignored, needs: corrections }: Setup): QuestionedFiles {
+function filesOf({
+  release,
+  choice = {},
+  leftOut,
+  images,
+  ignored,
+  composed = [],
+  needs: corrections,
+}: Setup): QuestionedFiles {
   const { namespace, objects: manifests } = release;
   const kubernetes = chosenRelease(choice);
   const { application, needs } = modelWithNeeds({
@@ -44,7 +52,7 @@ function filesOf({ release, choice = {}, leftOut, images, ignored, needs: correc
     leftOut,
     images: new ImageCatalogue(images),
   });
-  return { release, ignored, model: application, needs: correctedNeeds(needs, corrections, namespace) };
+  return { release, ignored, composed, model: application, needs: correctedNeeds(needs, corrections, namespace) };
 }
 
 function predictions(files: QuestionedFiles): readonly Mistake[] {
@@ -89,6 +97,7 @@ function remarkOf({ name, what, because, advice, objects, field, places, need }:
     object: objects[0],
     field,
     place: places[0],
+    ...(name === 'differs-from-compose' && { otherPlace: places[1] }),
     ...(need !== undefined && { need }),
   };
 }

@@ -4,7 +4,7 @@ import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import type { Timing } from '../../base/sim/timing.ts';
 import type { FieldEdit, ObjectName } from '../../manifests/application/model-types.ts';
-import type { FilePlace, LeftOut, Part } from '../../manifests/project/project-types.ts';
+import type { FilePlace, LeftOut, Project, Part } from '../../manifests/project/project-types.ts';
 import type { ClusterOptions } from '../../cluster/cluster-types.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
 import type { ProjectConfig } from '../../manifests/project/config/config-types.ts';
@@ -32,6 +32,7 @@ export interface RehearsalRequest {
   readonly leftOut?: readonly (LeftOut & { readonly place: FilePlace | undefined })[] | undefined;
   /** The config's corrections of what gets a stand-in. */
   readonly needs?: ProjectConfig['needs'];
+  readonly composed?: ReturnType<Project['composed']> | undefined;
   /** The top of the repository. */
   readonly root?: string | undefined;
   /** Sentences about the reader's choices, for the assumptions of the report. */

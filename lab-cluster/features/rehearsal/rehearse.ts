@@ -142,7 +142,7 @@ export function playerFor(request: Types.RehearsalRequest): Player | undefined {
 }
 
 function setupOf(request: Types.RehearsalRequest): Setup | { readonly errors: readonly string[] } {
-  const { ignored = [], namespace = 'default', images = [], leftOut = [], needs, choice } = request;
+  const { ignored = [], namespace = 'default', images = [], leftOut = [], needs, composed, choice } = request;
   const release = new Release(request.sources, namespace);
   const previous = request.from && new Release(request.from, namespace);
   const removesAll = release.isEmpty && previous !== undefined && previous.objects.length > 0;
@@ -152,7 +152,19 @@ function setupOf(request: Types.RehearsalRequest): Setup | { readonly errors: re
   const size = sizeFor([release.objects, previous?.objects ?? []]);
   return typeof size === 'string'
     ? { errors: [`error: ${size}`] }
-    : { release, previous, size, images, ignored, leftOut, needs, choice, suppliesPlatform: true, changes: [] };
+    : {
+        release,
+        previous,
+        size,
+        images,
+        ignored,
+        leftOut,
+        needs,
+        composed,
+        choice,
+        suppliesPlatform: true,
+        changes: [],
+      };
 }
 
 function fileErrors(release: Release, choice: Setup['choice']): readonly string[] {

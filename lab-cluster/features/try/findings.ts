@@ -133,7 +133,10 @@ function idOfCause(found: Found): string {
 
 function questionsOfFiles({ release, model, needs, request }: Trial, causes: readonly TryCause[]): readonly Question[] {
   const asked = causes.map(({ madeUp }) => madeUp);
-  const questions = fileQuestions({ release, model, needs, ignored: request.ignored }, asked);
+  const questions = fileQuestions(
+    { release, model, needs, composed: request.project.composed(), ignored: request.ignored },
+    asked,
+  );
   return questions.map(({ what, because, field: _field, places, ...question }) => ({
     ...question,
     text: `${what}: ${because}.`,

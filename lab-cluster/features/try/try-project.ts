@@ -1,5 +1,7 @@
 // Tries a project in a cluster of its own: supplies its needs, creates its objects, lets them settle, and reports.
 import { withoutSecrets } from '../../explain/judge/report-filter.ts';
+import { shellLine } from '../../base/text/shell-word.ts';
+import { startingFile } from '../../manifests/project/compose/compose-files.ts';
 import { correctedNeeds } from '../../manifests/project/config/corrected-needs.ts';
 import { modelWithNeeds } from '../../manifests/project/needs/needs.ts';
 import { roomFor } from '../../manifests/project/needs/room.ts';
@@ -25,7 +27,8 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
   const refused = (...errors: readonly string[]): TryResult => ({ type: 'refused', errors });
   if (project.errors.length > 0) return refused(...project.errors.map((error) => `error: ${error}`));
   const release = releaseOf(project);
-  if (release.parts.length === 0) return refused('error: found no manifest, Helm chart or Kustomize overlay to try');
+  if (release.parts.length === 0)
+    return refused('error: found no manifest, Helm chart or Kustomize overlay to try', ...offerOfInit(request));
   await progress('building the images');
   const images = [...(request.cluster.images ?? []), ...project.images().definitions()];
   const { model, needs: unmet } = needsToTry(project, release, images);
@@ -61,6 +64,15 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
     () => model.around.objects,
   );
   return { type: 'report', report, findings, written: trial, cluster, roots: runner.api.inputs };
+}
+
+function offerOfInit({ project: { folders, files }, showPath }: TryRequest): readonly string[] {
+  const [folder] = folders;
+  const file = folder && startingFile(files.names(folder) ?? []);
+  if (!folder || !file) return [];
+  return [
+    `This folder has ${file}. To create manifests from it, run: ${shellLine(['kubelab', 'init', showPath(folder)]).replace(/ \.$/, '')}`,
+  ];
 }
 
 /** The editor offers the same stand-ins. */

@@ -2,6 +2,9 @@
 // needs no cluster, so the editor does that in a separate worker.
 import { INGRESS_CONTROLLERS } from '../../api/networking/ingress/controllers.ts';
 import { apiForAction, type KubeApi } from '../../clients/kubectl/kube-api.ts';
+import type { SourceFiles } from '../../clients/rendering/rendering.ts';
+import type { InitOptions } from '../../manifests/project/compose/init/create-manifests.ts';
+import { loadProject } from '../../manifests/project/load-project.ts';
 import type { ProjectRequest } from '../../manifests/project/project-types.ts';
 import { type ImageDefinition, type KubeObject, loadTry, type ObjectList } from '../../index.ts';
 import type { Lab } from '../lab.ts';
@@ -36,6 +39,14 @@ export const projectFacts = defineMethod({
     ask(lab, params, (project) => ({ facts: loadFolders().factsOf(project), paths: [...project.noted.paths] })),
 });
 
+/** It only returns the new files. The editor writes them. */
+export const projectFromCompose = defineMethod({
+  name: 'projectFromCompose',
+  params: { ...named, options: check<InitOptions>('a map', isMap) },
+  run: (lab, { request, unsaved, options }) =>
+    withFiles(lab, unsaved, (files) => loadProject().createManifests(request, files, options)),
+});
+
 export const projectVersions = defineMethod({
   name: 'projectVersions',
   params: named,
@@ -56,8 +67,12 @@ export const projectTry = defineMethod({
   name: 'projectTry',
   params: { ...named, images: imageList },
   async run(lab, params) {
-    // In a browser, this fetches the files of the images, which the try reads later.
-    const { project } = await ask(lab, params, (read) => ({ project: read, images: read.images().definitions() }));
+    // In a browser, this fetches the files of the images and of Compose, which the try reads later.
+    const { project } = await ask(lab, params, (read) => ({
+      project: read,
+      images: read.images().definitions(),
+      composed: read.composed(),
+    }));
     // The worker answers other questions between the steps.
     const pause = (): Promise<void> => new Promise((resolve) => lab.platform.after(0, resolve));
     return loadFolders().triedProject(project, params.images, pause);
@@ -114,14 +129,22 @@ export const supplyProject = defineMethod({
   },
 });
 
-async function ask<T>(
+function ask<T>(
   lab: Lab,
   { request, unsaved }: ParamsOf<typeof named>,
   answer: (project: KeptProject) => T,
 ): Promise<T> {
+  return withFiles(lab, unsaved, (files) => answer(loadFolders().keptProject(request, files)));
+}
+
+async function withFiles<T>(
+  lab: Lab,
+  unsaved: ParamsOf<typeof named>['unsaved'],
+  answer: (files: SourceFiles) => T,
+): Promise<T> {
   const files = lab.extras.diskFiles?.((path) => unsaved[path]?.toString());
   if (files === undefined) throw new Error('this cluster cannot use the files of the computer');
-  const run = (): T => answer(loadFolders().keptProject(request, files));
+  const run = (): T => answer(files);
   await lab.extras.fetchFiles?.(run);
   return run();
 }

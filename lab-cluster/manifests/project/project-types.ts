@@ -114,6 +114,8 @@ export interface Project {
   readonly definitions: Definitions;
   /** Of all applications. The first call of `definitions` builds them. */
   images(): ProjectImages;
+  /** The services of the Compose files that describe the same application. */
+  composed(): readonly ComposedService[];
   /** Of the applications that are no alternative. A caller that has their model saves reading them again. */
   needs(model?: Application): readonly Need[];
   /** The same project with only these applications, and their images and needs. */
@@ -305,6 +307,34 @@ export interface LeftOut {
   readonly message?: string;
   /** What `check` makes of it. Absent if the files are right as they are. */
   readonly report?: 'unchecked' | 'warning';
+}
+
+/** What a Compose file says about one service. */
+export interface ComposedService {
+  readonly name: string;
+  readonly image: string;
+  /** From the top of the repository. Absent for an image that Compose pulls. */
+  readonly dockerfile?: string | undefined;
+  /** It has a command or a build target of its own, which may well be a server for development. */
+  readonly hasOwnStart: boolean;
+  /** Only those that a cluster probably needs too. */
+  readonly variables: readonly ComposedVariable[];
+  readonly ports: readonly (ComposeLine & { readonly port: number })[];
+  readonly health?: (ComposeLine & { readonly path: string }) | undefined;
+}
+
+export interface ComposeLine {
+  readonly place: FilePlace;
+  /** Such as `compose.yaml:5`. */
+  readonly at: string;
+}
+
+interface ComposedVariable extends ComposeLine {
+  readonly name: string;
+  /** The service's code reads it, and has no default. */
+  readonly isRequired: boolean;
+  /** Absent if a cluster usually has another value than a developer's computer. */
+  readonly value?: string | undefined;
 }
 
 export interface ProjectImages {

@@ -19,16 +19,18 @@ import { documentsOf } from './applications/heads.ts';
 import { readNamed } from './applications/read-named.ts';
 import type { Reading } from './applications/reading.ts';
 import { isReplacedByChart } from './applications/vendored.ts';
+import { composedServices } from './compose/composed-services.ts';
 import { correctedNeeds } from './config/corrected-needs.ts';
 import { readConfig } from './config/read-config.ts';
 import { releaseChoiceFor } from './config/release-choice.ts';
 import { withChosenTools } from './delivery/chosen-tool.ts';
 import { cached, cachedFiles, listFiles, MANIFEST_NAME, MAX_LISTED, maySearch } from './files/listing.ts';
 import { outsideGit, type OutsideGit } from './files/outside-git.ts';
-import { excludeTest } from './files/ignore-patterns.ts';
+import { excludeTest, isFilledExample } from './files/ignore-patterns.ts';
 import { DECLARING } from './gitops/declared.ts';
 import { withToolsOf } from './gitops/outside-owners.ts';
 import { projectImages } from './images/project-images.ts';
+import { Repository } from './images/repository.ts';
 import { needsOf, needsOfModel } from './needs/needs.ts';
 import { searchNotes } from './project-notes.ts';
 import { CONFIG_FILE, isRepository, rootOf } from './project-root.ts';
@@ -42,7 +44,7 @@ type Shared = Omit<Reading, 'named' | 'yamlBelow' | 'pathsBelow'> &
     /** What the search has met outside Git. */
     readonly skipped: Set<string>;
   };
-type Facts = Omit<Project, 'applications' | 'images' | 'needs' | 'narrowedTo'>;
+type Facts = Omit<Project, 'applications' | 'images' | 'composed' | 'needs' | 'narrowedTo'>;
 
 /** The search for Dockerfiles ends there, because the repository may be a whole home folder. */
 const MAX_SEARCHED = 50_000;
@@ -125,6 +127,12 @@ export function readRepository(request: ProjectRequest, { root, files, isExclude
 function projectOf(shared: Shared, facts: Facts, applications: Project['applications']): Project {
   const { config, namespace, definitions } = facts;
   const images = cached(() => imagesOf(shared, applications));
+  const composed = cached(() => {
+    const sources = applications.flatMap(({ parts }) =>
+      parts.map((part) => ('rendered' in part ? part.rendered.source : part).path),
+    );
+    return composedServices(new Repository(shared.root, shared.files, shared.allPaths()), sources, images().matches);
+  });
   const needs = cached((model: Application | undefined) => {
     const leftOut = applications.flatMap((each) => (each.alternativeTo === undefined ? each.leftOut : []));
     if (model !== undefined)
@@ -146,7 +154,7 @@ function projectOf(shared: Shared, facts: Facts, applications: Project['applicat
     const owners = facts.owners.filter(({ object }) => sources.has(object.file.path));
     return projectOf(shared, { ...facts, manifests, owners, errors: [] }, kept);
   };
-  return { ...facts, applications, images, needs, narrowedTo };
+  return { ...facts, applications, images, composed, needs, narrowedTo };
 }
 
 function sharedOf(request: ProjectRequest, files: SourceFiles, definitions: Definitions): Shared {
@@ -158,7 +166,8 @@ function sharedOf(request: ProjectRequest, files: SourceFiles, definitions: Defi
   const isNamed = (path: string): boolean =>
     named.some((each) => isBelow(each, path) || (isBelow(path, each) && git(each) === 'ignored'));
   const outside: OutsideGit = (path) => (git(path) === undefined || isNamed(path) ? undefined : git(path));
-  const isExcluded = (path: string): boolean => isInConfig(path) || (maySearch(path) && outside(path) !== undefined);
+  const isExcluded = (path: string): boolean =>
+    isInConfig(path) || (maySearch(path) && outside(path) !== undefined && !isFilledExample(files, path));
   return {
     outside,
     isExcluded,

@@ -50,7 +50,7 @@ export const containerCauses = {
     alsoIgnores: 'short-grace-period',
   },
   'differs-from-compose': {
-    meaning: 'A container lacks a variable that its code needs and the compose file sets.',
+    meaning: 'The manifests lack or contradict a variable, a port or a health path of the Compose file.',
     in: { test: true },
   },
   'file-rejected': {

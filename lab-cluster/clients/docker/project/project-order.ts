@@ -2,7 +2,7 @@
 import type { ProjectImage } from '../../../components/node/images/image-definition.ts';
 
 export interface ProjectOrder {
-  readonly origin: Pick<ProjectImage, 'name' | 'dockerfile' | 'isNameGuessed' | 'composed' | 'gaps'>;
+  readonly origin: Pick<ProjectImage, 'name' | 'dockerfile' | 'isNameGuessed' | 'gaps'>;
   readonly repository: string;
   /** Of the Dockerfile and of .dockerignore. */
   readonly text: string;

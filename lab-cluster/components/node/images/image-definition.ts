@@ -187,7 +187,6 @@ export interface ProjectImage {
   readonly runs: 'server' | 'command' | 'placeholder' | 'unbuilt';
   /** The Dockerfile and the copied Python files, if they are in UTF-16. From the top of the project. */
   readonly utf16Files?: readonly string[];
-  readonly composed?: ComposedService;
   readonly gaps?: SourceGaps;
   /** ENTRYPOINT and CMD. */
   readonly command: readonly string[];
@@ -205,14 +204,6 @@ export interface ProjectImage {
   readonly hasFixedPorts: boolean;
   /** The port that the source code uses without the variable PORT. */
   readonly defaultPort?: number;
-}
-
-/** What the project's compose file gives an image, as far as the source code confirms it. */
-export interface ComposedService {
-  /** From the top of the project. */
-  readonly file: string;
-  /** Those that the code reads without a default. */
-  readonly variables: readonly { readonly name: string; readonly line: number }[];
 }
 
 /** What the manifests expect of an image, but its source code doesn't have. */

@@ -18,7 +18,10 @@ export interface NamedApplication extends ProjectRequest, Pick<RehearsalRequest,
 }
 
 export interface ReadApplication
-  extends Pick<RehearsalRequest, 'namespace' | 'leftOut' | 'needs' | 'root' | 'notes' | 'choice' | 'sides'> {
+  extends Pick<
+    RehearsalRequest,
+    'namespace' | 'leftOut' | 'needs' | 'composed' | 'root' | 'notes' | 'choice' | 'sides'
+  > {
   readonly images: RehearsalRequest['images'];
   readonly sources: readonly RehearsalSource[];
   readonly from: readonly RehearsalSource[] | undefined;
@@ -63,6 +66,7 @@ export function readApplication(named: NamedApplication, files: SourceFiles, pre
     images: [...(named.images ?? []), ...versions.flatMap((each) => each.images().definitions())],
     leftOut: versions.flatMap(leftOutOf),
     needs: config.needs,
+    composed: project.composed(),
     root: project.root,
     notes: [
       ...projectNotes(project),

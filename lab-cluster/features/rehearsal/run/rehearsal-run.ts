@@ -30,7 +30,7 @@ import type { Size } from '../release/sizing.ts';
 import type { Disturbance, Symptom } from './symptom.ts';
 import { isUnschedulable } from './workloads.ts';
 
-export interface Setup extends Pick<RehearsalRequest, 'leftOut' | 'needs' | 'choice'> {
+export interface Setup extends Pick<RehearsalRequest, 'leftOut' | 'needs' | 'composed' | 'choice'> {
   readonly release: Release;
   readonly previous: Release | undefined;
   readonly size: Size;

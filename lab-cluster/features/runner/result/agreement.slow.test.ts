@@ -448,6 +448,46 @@ describe("the repository's own Python program", () => {
   });
 });
 
+describe('a Compose file beside the manifests', () => {
+  const compose = {
+    'compose.yaml': `services:
+  web:
+    image: ${OWN_IMAGE}
+    environment: { QUEUE: orders, DEBUG: "1" }
+    ports: ["8080:80"]
+    healthcheck: { test: curl -f localhost/healthz }`,
+  };
+  const probe = 'readinessProbe: { httpGet: { path: /healthz, port: 80 } }';
+  const env = 'env: [{ name: QUEUE, value: orders }]';
+  const agreeing = flowWorkload('web', { image: OWN_IMAGE, container: `${PORT}, ${env}, ${probe}` });
+
+  test('raises no question if they agree', () => expectTitle('The wiring holds', [agreeing], compose));
+
+  test.each([
+    ['a missing variable', `${env}, `, '', "compose.yaml:4 sets QUEUE, but container main doesn't", 4],
+    ['another value', 'value: orders', 'value: order', 'compose.yaml:4 sets QUEUE to orders', 4],
+    ['another port', /: 80\b/g, ': 3000', 'compose.yaml:5 uses port 80, but the manifests use 3000', 5],
+    ['no port', `${PORT}, `, '', 'has no port and no Service', 5],
+    [
+      'another health path',
+      '/healthz',
+      '/health',
+      'compose.yaml:6 checks /healthz, but the readinessProbe asks for /health',
+      6,
+    ],
+    ['no probe', `, ${probe}`, '', 'has no probe', 6],
+  ])('asks about %s, names both lines, and takes one answer', async (_, right, wrong, text, line) => {
+    const edited = agreeing.replace(right, wrong);
+    const { questions } = await expectTitle('Open questions', [edited], compose);
+    expect(questions).toMatchObject([
+      { text: expect.stringContaining(text), places: [{ file: 'app.yaml' }, { file: 'compose.yaml', line }] },
+    ]);
+    const lines = edited.split('\n');
+    lines[Number(questions[0]?.places[0]?.line) - 1] += ' # kubelab-ignore: differs-from-compose';
+    await expectTitle('The wiring holds', [lines.join('\n')], compose);
+  });
+});
+
 test('a variable PORT that disagrees with the probe and the Service is a question', () => {
   const container = `${PORT}, readinessProbe: { tcpSocket: { port: 80 } }, env: [{ name: PORT, value: "8080" }]`;
   return expectTitle('Open questions', [flowWorkload('web', { image: OWN_IMAGE, container }), flowService('web')]);

@@ -4,7 +4,7 @@ import type { Application } from '../../../manifests/application/application.ts'
 import type { Mistake, ObjectName } from '../../../manifests/application/model-types.ts';
 import { nameKey, objectNameOf } from '../../../manifests/application/object-names.ts';
 import type { Need } from '../../../manifests/project/needs/need-types.ts';
-import type { FilePlace } from '../../../manifests/project/project-types.ts';
+import type { ComposedService, FilePlace } from '../../../manifests/project/project-types.ts';
 import type { Release } from '../../../manifests/project/release.ts';
 import type { Question } from './ledger.ts';
 
@@ -13,6 +13,7 @@ export interface QuestionedFiles {
   /** Of the files, without any stand-in. */
   readonly model: Application;
   readonly needs: readonly Need[];
+  readonly composed: readonly ComposedService[];
   readonly ignored: readonly string[];
 }
 

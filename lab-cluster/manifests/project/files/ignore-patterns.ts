@@ -47,6 +47,25 @@ export function isKeptOut(files: SourceFiles, root: string, path: string): boole
       ?.some((name) => EXAMPLE_WORD.test(name) && `${folder}/${name.replace(EXAMPLE_WORD, '')}` === path)
   )
     return true;
+  return isInGitignore(files, root, path);
+}
+
+/**
+ * Whether an ignored manifest is the user's own copy of an example, in the form that `kubelab init` writes. It belongs to
+ * the application, because `kubectl apply` on its folder sends it.
+ */
+export function isFilledExample(files: SourceFiles, path: string): boolean {
+  if (files.text(`${path}.example`) === undefined) return false;
+  return (
+    files
+      .text(`${folderOf(path)}/.gitignore`)
+      ?.split(/\r?\n/)
+      .includes(path.slice(folderOf(path).length)) === true
+  );
+}
+
+/** It needs no checkout, so it also works in a downloaded copy of a repository. */
+export function isInGitignore(files: SourceFiles, root: string, path: string): boolean {
   return foldersAbove(path).some(
     (above) => isBelow(above, root) && ignoreTest(above, files.text(`${above}/.gitignore`)?.split(/\r?\n/) ?? [])(path),
   );

@@ -48,6 +48,18 @@ export function outsideGit(
   });
 }
 
+/** Undefined if the folder is in no checkout. */
+export function checkoutAround(
+  files: SourceFiles,
+  folder: string,
+  { askGit }: Pick<ProjectRequest, 'askGit'>,
+): GitCheckout | undefined {
+  const top = [folder, ...foldersAbove(folder)].find(
+    (each) => (files.text(`${each}/.git/HEAD`) ?? files.text(`${each}/.git`)) !== undefined,
+  );
+  return top === undefined ? undefined : (askGit?.(top) ?? readCheckout(files, top));
+}
+
 // Simplified: the user's global config and list of ignored names are not read.
 function readCheckout(files: SourceFiles, top: string): GitCheckout {
   const { own, common } = gitFolders(files, top);

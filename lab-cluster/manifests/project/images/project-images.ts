@@ -10,7 +10,6 @@ import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { relativePath } from '../../sources/places.ts';
 import type { ProjectImages } from '../project-types.ts';
 import { contextFiles, settingFiles } from './build-context.ts';
-import { composedService } from './composed-service.ts';
 import { type ImageCorrections, type Match, matchImages } from './match-images.ts';
 import { Repository } from './repository.ts';
 import { sourceGaps } from './source-gaps.ts';
@@ -51,7 +50,7 @@ export function projectImages({ root, files, paths, objects, corrections = {} }:
 }
 
 function definitionOf(match: Match, repository: Repository): ImageDefinition {
-  const { used, dockerfile, context, target, args = {}, through, isDoubtful, isExact } = match;
+  const { used, dockerfile, context, target, args = {}, isDoubtful, isExact } = match;
   const files = isDoubtful ? undefined : contextFiles(dockerfile, context, repository);
   const shown = (path: string): string => printable(relativePath(repository.root, path));
   const utf16Files = files === undefined ? [] : filesInUtf16(match, files, repository).map(shown);
@@ -65,14 +64,11 @@ function definitionOf(match: Match, repository: Repository): ImageDefinition {
     project: { ...origin, runs: 'unbuilt', command: [], ports: [], otherPorts: [], hasFixedPorts: false },
   };
   if (files === undefined) return unbuilt;
-  const built = { image: used.image, contents: files.contents };
-  const composed = through === undefined ? undefined : composedService(shown(through), repository.text(through), built);
   const gaps = sourceGaps(used, files, repository.text(dockerfile));
   const order = {
     origin: {
       ...origin,
       ...(isExact !== true && { isNameGuessed: true as const }),
-      ...(composed && { composed }),
       ...(gaps && { gaps }),
     },
     repository: used.reference.repository,

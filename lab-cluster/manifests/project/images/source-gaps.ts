@@ -2,9 +2,10 @@
 // script.
 import type { ContextFiles } from '../../../clients/docker/project/project-order.ts';
 import type { SourceGaps } from '../../../components/node/images/image-definition.ts';
-import { SOURCE_FILE } from './composed-service.ts';
 import type { UsedImage } from './used-images.ts';
 
+/** Simplified: only JavaScript and Python are read. */
+export const SOURCE_FILE = /\.(?:[cm]?[jt]s|py)$/;
 const HEALTH_WORD = '(?:health(?:z|-?check)?|readyz?|readiness|live(?:z|ness)?|alive|ping)';
 const HEALTH_ROUTE = new RegExp(`["'](/(?:[\\w-]+/)*${HEALTH_WORD})/?["']`);
 const HEALTH_PATH = new RegExp(`/${HEALTH_WORD}/?$`);

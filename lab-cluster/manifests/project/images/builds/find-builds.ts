@@ -1,8 +1,9 @@
 // Collects the builds that the files of a repository describe, each with a Dockerfile that exists.
 import { splitVariable } from '../../../../components/node/images/built/built-image.ts';
 import { folderOf } from '../../../validation/warnings/folders.ts';
-import { nameOf } from '../../../sources/source-of.ts';
+import { COMPOSE_NAME } from '../../compose/compose-files.ts';
 import type { Repository } from '../repository.ts';
+import { composeBuilds } from './compose-builds.ts';
 import { scriptBuilds } from './script-builds.ts';
 import { assignmentIn } from './variables.ts';
 import type { WrittenBuild } from './written-build.ts';
@@ -35,7 +36,8 @@ const FORMATS = [
     read: scriptBuilds,
     isAtRoot: false,
   },
-  { name: /(?:compose|taskfile)[^/]*\.ya?ml$/i, read: yamlBuilds, isAtRoot: false },
+  { name: COMPOSE_NAME, read: 'compose' as const, isAtRoot: false },
+  { name: /taskfile[^/]*\.ya?ml$/i, read: yamlBuilds, isAtRoot: false },
   { name: /\/(?:readme|deploy|install|setup|commands)[^/]*\.(?:md|txt)$/i, read: scriptBuilds, isAtRoot: false },
 ];
 const MAX_FILES_OF_FORMAT = 100;
@@ -68,9 +70,8 @@ export function findBuilds(repository: Repository): readonly Build[] {
             : [],
         );
         const variables = new Map([...CURRENT_FOLDER.map((variable) => [variable, '.'] as const), ...ofImages]);
-        return read(text, variables)
-          .slice(0, MAX_BUILDS)
-          .flatMap((written) => located(written, through, starts, repository));
+        const builds = read === 'compose' ? composeBuilds(through, variables, repository) : read(text, variables);
+        return builds.slice(0, MAX_BUILDS).flatMap((written) => located(written, through, starts, repository));
       }),
   );
   return [...new Map(builds.map((build) => [JSON.stringify(build), build])).values()].slice(0, MAX_BUILDS);
@@ -101,13 +102,12 @@ function located(
     const resolve = (path: string): string | undefined => repository.resolve(start, `${inside}/${path}`);
     const dockerfile = paths.map(resolve).find((path) => path !== undefined && repository.dockerfiles.includes(path));
     if (dockerfile === undefined) continue;
-    const isUnnamed = service !== undefined && written.names.length === 0;
     return [
       {
         through,
         dockerfile,
         context: context.includes('*') || context === '' ? undefined : resolve(context),
-        names: isUnnamed ? ['-', '_'].map((sign) => nameOf(folderOf(through)) + sign + service) : written.names,
+        names: written.names,
         target: /^[\w.-]+$/.exec(target)?.[0],
         args: Object.fromEntries(written.args.filter((each) => /^\w+=[^*]*$/.test(each)).map(splitVariable)),
         ...(service !== undefined && { service }),

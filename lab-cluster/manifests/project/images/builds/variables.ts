@@ -1,4 +1,4 @@
-// Replaces the variables of shells, make, Jenkins, compose and CI services in a text.
+// Replaces the variables of shells, make, Jenkins and CI services in a text.
 
 export type Variables = ReadonlyMap<string, string>;
 

@@ -1,5 +1,4 @@
-// Finds the builds in compose files, Skaffold's configuration and the pipelines of CI services. They use nearly the
-// same words.
+// Finds the builds in Skaffold's configuration and the pipelines of CI services. They use nearly the same words.
 import { parseDocument } from 'yaml';
 import { isPlainObject } from '../../../../api/shared/object/plain-object.ts';
 import { splitVariable } from '../../../../components/node/images/built/built-image.ts';
@@ -130,8 +129,6 @@ function scriptIn(map: LooseMap): string {
 }
 
 function declaredBuild(map: LooseMap, { variables, key }: Scope): readonly WrittenBuild[] {
-  const isService =
-    typeof map['build'] === 'string' || ['context', 'dockerfile'].some((name) => name in looseMap(map['build']));
   const isArtifact = key === 'artifacts' && ['jib', 'ko', 'buildpacks', 'bazel'].every((builder) => !(builder in map));
   const parts = [map, { context: map['build'] }, map['build'], map['docker'], map['kaniko'], map['with']];
   const fields = parts
@@ -148,10 +145,9 @@ function declaredBuild(map: LooseMap, { variables, key }: Scope): readonly Writt
   const names = field('image', 'imagename', 'repository', 'repo', 'tags').match(/[^\s,]+/g) ?? [];
   const isBuild =
     isArtifact || looseText(map['uses']).includes('build-push') || (key !== 'artifacts' && context + dockerfile !== '');
-  if (!isService && (!isBuild || names.length === 0)) return [];
+  if (!isBuild || names.length === 0) return [];
   const args = fields
     .flatMap(([name, value]) => (name === 'args' || name === 'buildargs' ? pairsIn(value) : []))
     .map(([name, value]) => `${name}=${withVariables(value, variables)}`);
-  const build = { names, folder: '.', context, dockerfile, target: field('target'), args };
-  return [{ ...build, isInContext: isService || isArtifact, ...(isService && { service: key }) }];
+  return [{ names, folder: '.', context, dockerfile, target: field('target'), args, isInContext: isArtifact }];
 }
