@@ -46,6 +46,7 @@ import { moreCommands } from './palette/more-commands.ts';
 import { applyChart } from './charts/apply-chart.ts';
 import { deletePod } from './objects/delete-pod.ts';
 import { explainField } from './manifests/explain-field.ts';
+import { createFromCompose } from './manifests/create-from-compose.ts';
 import { explainFile } from './manifests/explain-file.ts';
 import { getPods } from './inspect/get-pods.ts';
 import { newManifestCommands } from './manifests/new-manifest.ts';
@@ -190,6 +191,7 @@ export const commands = registryOf([
   [deleteFile, 'nothing'],
   [validateFile, 'explanations'],
   [explainField, 'nothing'],
+  [createFromCompose, 'explanations'],
   [explainFile, 'explanations'],
   [undoFileChanges, 'nothing'],
   [scale, 'nothing'],

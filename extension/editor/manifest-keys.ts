@@ -1,5 +1,6 @@
 // Tells buttons and menus which files are manifests, because their conditions cannot read a file.
 import { vscode } from '../vscode.ts';
+import { foldersWithCompose } from './compose-folders.ts';
 import { type Manifests, manifestFiles } from './manifests.ts';
 import { watchOtherYaml } from './other-yaml.ts';
 
@@ -20,11 +21,18 @@ export function createManifestKeys(
   };
   let sentOthers = '';
   let hadManifests = false;
+  let hadCompose = false;
+  const updateCompose = async (): Promise<void> => {
+    const hasCompose = (await foldersWithCompose()).length > 0;
+    if (hasCompose !== hadCompose) void vscode.commands.executeCommand('setContext', 'kubelab.hasCompose', hasCompose);
+    hadCompose = hasCompose;
+  };
   const updateOthers = (uris: readonly vscode.Uri[], hasManifests: boolean): void => {
     if (hasManifests !== hadManifests)
       void vscode.commands.executeCommand('setContext', 'kubelab.hasManifestFiles', hasManifests);
     hadManifests = hasManifests;
     noteWorkspace(hasManifests);
+    void updateCompose();
     const paths = menuPaths(uris.map((uri) => ({ uri })));
     if (sentOthers !== String(paths))
       void vscode.commands.executeCommand('setContext', 'kubelab.nonManifestPaths', paths);

@@ -19,6 +19,7 @@ import type { CourseServices } from '../lessons/services.ts';
 import { CourseSearch } from '../manual/course-search.ts';
 import { homePageType } from '../window/registry.ts';
 import { LeftClusterStore } from './left-cluster.ts';
+import { looksLikeCompose } from '../../lab-cluster/manifests/project/compose/compose-files.ts';
 import { pasteProblem } from './pasted-text.ts';
 import { Reviews } from './review.ts';
 import { serveSmallCluster } from './small-cluster.ts';
@@ -97,6 +98,9 @@ export class Home implements vscode.Disposable {
       await vscode.commands.executeCommand('kubelab.previewApplication', document.uri);
       await vscode.commands.executeCommand('kubelab.explainFile', document.uri);
     });
+
+  /** Only the web app has a place for the files that a pasted Compose file becomes. */
+  openCompose: ((content: string) => unknown) | undefined;
 
   /** Shows a page of Home, a step, an example, the playground or the manual. An example returns to `cameFrom`. */
   async open(hash = '#/', cameFrom = this.#shownRoute): Promise<unknown> {
@@ -271,9 +275,9 @@ export class Home implements vscode.Disposable {
   }
 
   #paste(text: string): unknown {
-    const problem = pasteProblem(text);
+    const problem = pasteProblem(text, { takesCompose: this.openCompose !== undefined });
     this.post({ pasteProblem: problem ?? null });
-    return problem === undefined && this.openManifest(text);
+    return problem === undefined && (looksLikeCompose(text) ? this.openCompose?.(text) : this.openManifest(text));
   }
 
   async #runAction(id: string): Promise<void> {

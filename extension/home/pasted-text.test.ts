@@ -22,7 +22,7 @@ test.each([
   ['a command', 'kubectl get pods', 'doesn’t look like a Kubernetes manifest'],
   ['other YAML', 'replicaCount: 3\n', 'doesn’t look like a Kubernetes manifest'],
   ['broken text', '{[: @', 'doesn’t look like a Kubernetes manifest'],
-  ['a Compose file', 'services:\n  web:\n    image: nginx\n', 'such as Docker Compose'],
+  ['a Compose file', 'services:\n  web:\n    image: nginx\n', 'Create Manifests from Compose'],
   ['a kubeconfig', 'apiVersion: v1\nkind: Config\nclusters: []\n', 'the settings of a tool'],
   ['a huge manifest', pod.padEnd(1_000_001, '#'), 'more than a million characters'],
 ])('explains why it doesn’t open %s', (_, text, message) => {

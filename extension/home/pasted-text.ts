@@ -2,6 +2,7 @@
 import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import { readDocument } from '../../lab-cluster/clients/kubectl/yaml-documents.ts';
 import { splitDocuments } from '../../lab-cluster/clients/kubectl/yaml-text.ts';
+import { looksLikeCompose } from '../../lab-cluster/manifests/project/compose/compose-files.ts';
 import {
   beginsLikeManifest,
   isForOtherTool,
@@ -13,10 +14,17 @@ import {
 const MAX_CHARACTERS = 1_000_000;
 const EXPECTED = 'A manifest is YAML with the fields apiVersion, kind and metadata.';
 
-/** Returns what to tell the user, or undefined for a manifest. One with mistakes opens too: the editor explains them. */
-export function pasteProblem(text: string): string | undefined {
+/**
+ * Returns what to tell the user, or undefined for a text that opens. A manifest with mistakes opens too: the editor
+ * explains them. A Compose file opens only where it can get a folder of its own.
+ */
+export function pasteProblem(text: string, { takesCompose = false } = {}): string | undefined {
   if (text.trim() === '') return 'There’s nothing to draw yet. Copy a Kubernetes manifest, and paste it here.';
   if (text.length > MAX_CHARACTERS) return 'That’s more than a million characters. Paste a smaller part of it.';
+  if (looksLikeCompose(text))
+    return takesCompose
+      ? undefined
+      : 'That’s a Compose file. Open its folder, and run “Kubelab: Create Manifests from Compose”.';
   let hasOtherSettings = false;
   for (const { text: document } of splitDocuments(text)) {
     if (looksLikeManifest(document) || beginsLikeManifest(document)) return undefined;
@@ -26,6 +34,6 @@ export function pasteProblem(text: string): string | undefined {
     hasOtherSettings ||= isForOtherTool(read.value);
   }
   return hasOtherSettings
-    ? `That looks like the settings of a tool such as Docker Compose, kubectl or Kustomize. ${EXPECTED}`
+    ? `That looks like the settings of a tool such as kubectl or Kustomize. ${EXPECTED}`
     : `That doesn’t look like a Kubernetes manifest. ${EXPECTED}`;
 }

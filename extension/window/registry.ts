@@ -95,8 +95,17 @@ const getStarted = '[Get Started](command:kubelab.getStarted)';
 export const welcomes = [
   {
     view: 'kubelab.explorer',
-    when: '!kubelab.active && !kubelab.hasManifestFiles',
+    when: '!kubelab.active && !kubelab.hasManifestFiles && !kubelab.hasCompose',
     contents: ['Learn Kubernetes in a simulated cluster, with nothing else to install.', getStarted],
+  },
+  {
+    view: 'kubelab.explorer',
+    when: '!kubelab.active && !kubelab.hasManifestFiles && kubelab.hasCompose',
+    contents: [
+      'This folder has a Compose file or a Dockerfile. Turn it into Kubernetes manifests, and see them run in a simulated cluster.',
+      '[Create Manifests](command:kubelab.createFromCompose)',
+      'New to Kubernetes? [Get started](command:kubelab.getStarted) with a short tour.',
+    ],
   },
   {
     view: 'kubelab.explorer',

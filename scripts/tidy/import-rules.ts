@@ -398,7 +398,11 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
         'host/browser/indexed-database.ts',
         'features/paths',
       ),
-      ...lab('host/stored/record-folder.ts', 'features/manual/manual-types.ts'),
+      ...lab(
+        'host/stored/record-folder.ts',
+        'features/manual/manual-types.ts',
+        'manifests/project/compose/compose-files.ts',
+      ),
       'extension',
       'webview/home/routes.ts',
       'package.json',

@@ -1,4 +1,6 @@
 // What the user does in the tab Files: create, rename, delete, upload and download files, and add samples.
+import { shownText } from '../../../lab-cluster/base/text/file-text.ts';
+import { COMPOSE_NAME } from '../../../lab-cluster/manifests/project/compose/compose-files.ts';
 import { nameProblem } from '../../terminal/file-names.ts';
 import type { Editors } from '../editor/editors.ts';
 import { FileType, Uri } from '../values/api-values.ts';
@@ -97,6 +99,15 @@ export async function uploadFiles(
   for (const [path, bytes] of read) files.saved.write(path, bytes);
   const first = [...read.keys()].map(Uri.file).find((uri) => languageOf(uri).endsWith('yaml'));
   if (first !== undefined) await editors.show(first, { preview: false });
+  const hasManifests = [...read].some(
+    ([path, bytes]) => /\.ya?ml$/.test(path) && shownText(bytes).includes('apiVersion'),
+  );
+  const compose = [...read.keys()].toSorted((a, b) => a.length - b.length).find((path) => COMPOSE_NAME.test(path));
+  if (compose === undefined || hasManifests || files.saved.has(`${parentOf(compose)}/k8s`)) return;
+  if (
+    await host.confirm(`${nameOf(compose)} is a Compose file. Turn it into Kubernetes manifests?`, 'Create Manifests')
+  )
+    await host.executeCommand('kubelab.createFromCompose', Uri.file(compose));
 }
 
 /** A sample never replaces a file. If the user has changed an earlier copy, the new one gets a number. */

@@ -47,9 +47,9 @@ export class FilesTab {
   }
 
   /** Each pasted manifest gets a new folder, because the files of one folder are drawn and applied together. */
-  addPasted(text: string): Uri {
+  addPasted(text: string, name: string): Uri {
     const { saved } = this.#services.files;
-    const path = `${saved.freePath(`${WORKSPACE}/pasted`)}/app.yaml`;
+    const path = `${saved.freePath(`${WORKSPACE}/pasted`)}/${name}`;
     saved.write(path, new TextEncoder().encode(text));
     return Uri.file(path);
   }

@@ -52,6 +52,7 @@ export class Navigation {
     let route = HOME;
     own.onRoute((shown) => (route = hashOf(shown)));
     own.openManifest = (text) => this.open(() => places.openPasted(text));
+    own.openCompose = (text) => this.open(() => places.openPasted(text, { isCompose: true }));
     own.panel.use(homePanel(home, this.#toExtension, () => this.#showHome(route)));
     frame.setCovered(home.isShown);
     home.onVisibility(() => frame.setCovered(home.isShown));

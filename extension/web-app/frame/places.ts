@@ -189,15 +189,16 @@ export class Places {
   }
 
   /** Opens the playground with the text in a new file, and draws that. */
-  async openPasted(text: string): Promise<void> {
+  async openPasted(text: string, { isCompose = false } = {}): Promise<void> {
     const { commands, workspace } = this.#shell;
     const app = this.#app();
     let file: Uri | undefined;
     // The file comes first, so that a new playground gets no sample beside it.
-    const write = (): void => void (file = workspace.filesTab.addPasted(text));
+    const write = (): void => void (file = workspace.filesTab.addPasted(text, isCompose ? 'compose.yaml' : 'app.yaml'));
     await app.activities.go((from) => ({ ...this.toPlayground(from, write), confirm: () => app.links().mayLeave() }));
     if (file === undefined || this.#place !== 'playground') return;
     await workspace.editors.show(file, { preview: false });
+    if (isCompose) return void (await commands.execute('kubelab.createFromCompose', file));
     app.notes.set(file, true);
     await commands.execute('kubelab.previewApplication', file);
   }
