@@ -117,6 +117,12 @@ test('a rule allows its verbs only in its API groups, and for requests with its 
   expect(sentencesOf(named, 'verbs')).toContain('doesn’t allow an ordinary create request');
 });
 
+test('two resources in one string are not taken for a list', () => {
+  const text = role('resources: ["pods, services"], verbs: [get]');
+  expect(sentencesOf(text, 'resources')).toMatch(/^“pods, services” counts as one name, and matches nothing/);
+  expect(sentencesOf(text, 'verbs')).not.toContain('allows get on');
+});
+
 test('a budget of 100% allows no eviction', () => {
   const text = manifest('policy/v1', 'PodDisruptionBudget', 'spec: { minAvailable: 100% }');
   expect(sentencesOf(text, 'minAvailable')).toContain('Allow no eviction of a ready pod.');

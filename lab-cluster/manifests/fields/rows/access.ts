@@ -23,6 +23,11 @@ const VERBS = {
 function listRows(name: string, note: (values: readonly string[], f: Field) => string): readonly PartialRow[] {
   const sentences = (f: Field, values: readonly string[], rule: string): Sentences | undefined => {
     const of = (list: string): readonly string[] => textsOf(f.at(`${rule}${list}`));
+    const joined = [...of('apiGroups'), ...of('resources'), ...of('verbs')].find((each) => /[\s,]/.test(each));
+    if (joined !== undefined) {
+      const mistake = `“${joined}” counts as one name, and matches nothing. Write each name as an item of its own.`;
+      return [values.includes(joined) ? mistake : note(values, f), `In this rule of ${f.owner}, ${mistake}`];
+    }
     const named = of('resourceNames').length === 0 ? '' : ` called ${listed(of('resourceNames'))}`;
     const group = of('resources').length === 0 ? '' : ` in ${groups(of('apiGroups'))}`;
     const what = `${resources([...of('resources'), ...of('nonResourceURLs')])}${named}${group}`;
