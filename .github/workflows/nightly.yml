@@ -18,7 +18,7 @@ jobs:
       options: --init --shm-size=2g
     timeout-minutes: 240
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory '*'
       - name: The real clients, and micromamba, which fetches Node for Windows
         uses: mamba-org/setup-micromamba@v2
