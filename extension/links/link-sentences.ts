@@ -91,7 +91,11 @@ export function secretsInCopy(names: readonly string[]): string {
 }
 
 export function contentText(files: readonly string[], commands: readonly string[]): string {
-  return `${counted(files.length, 'file')} and ${counted(commands.length, 'command')}`;
+  const parts = [
+    files.length > 0 && counted(files.length, 'file'),
+    commands.length > 0 && counted(commands.length, 'command'),
+  ];
+  return parts.filter(Boolean).join(' and ') || 'no files or commands';
 }
 
 /** Lists the commands for the question before a link opens. Empty if the link replays a recording instead. */

@@ -89,7 +89,7 @@ export class LinkVisit implements vscode.Disposable {
       activities.linkFolder === undefined
         ? switchText(activities.current, keeper, 'the link’s cluster')
         : 'It replaces the cluster of the link that is open now. Your changes to that cluster will be lost.';
-    const about = `It has ${contentText(Object.keys(link.files), link.commands)}. They stay in a simulation and a folder of their own.`;
+    const about = `It has ${contentText(Object.keys(link.files), link.commands)}. Everything stays in a simulation and a folder of its own.`;
     const replaced = this.#waitingFolder === undefined ? '' : ' This link replaces the cluster of your last link.';
     const detail =
       (lab.state === null ? about : `${about}\n\n${loss} Any open Kubelab terminals will close.`) + replaced;
