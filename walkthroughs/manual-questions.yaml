@@ -58,6 +58,7 @@ use/traffic:
 use/try:
   - Would my repository or project run?
   - Test my own manifests before I deploy them
+  - Deploy to a real cluster
 use/changes:
   - What would my branch or pull request break?
   - Compare my branch with main

@@ -37,6 +37,7 @@ import {
   rehearsalArguments,
 } from '../features/cluster-commands/rehearsal-arguments.ts';
 import type { DownloadFlags } from '../host/node/downloads/node-downloads.ts';
+import { readRealCluster, type RealCluster } from '../pictures/real-clusters.ts';
 import { DOWNLOAD_FLAGS, downloadArguments } from './download-arguments.ts';
 import { DRAW_FLAGS, type DrawArguments, drawArguments } from './draw-arguments.ts';
 import { NODE_SIZE_FLAGS, nodeSizeArguments } from './node-size-arguments.ts';
@@ -76,6 +77,8 @@ export interface TryArguments extends Omit<RunArguments, 'command'> {
   /** The files of the previous version, or one Git revision. Empty for a try of one version. */
   readonly from: readonly string[];
   readonly ignored: readonly string[];
+  /** The real cluster for which the commands are printed. */
+  readonly commandsFor: RealCluster | undefined;
   /** The user has chosen the number of nodes, so they have their usual size. */
   readonly hasOwnSize: boolean;
   readonly downloads: DownloadFlags;
@@ -193,11 +196,11 @@ const RUN_FLAGS = [
 ];
 
 const TRY_FORMATS = ['text', 'json', 'markdown', 'sarif', 'github'] as const;
-const FOR_ONE_VERSION = ['--until', '--fail', '--trace', '--sequence'];
+const FOR_ONE_VERSION = ['--until', '--fail', '--trace', '--sequence', '--commands'];
 
 const VALUE_FLAGS = {
   run: new Set(RUN_FLAGS),
-  try: new Set([...RUN_FLAGS, '--from', '--tool', '--format', '--ignore', ...DOWNLOAD_FLAGS]),
+  try: new Set([...RUN_FLAGS, '--from', '--tool', '--format', '--ignore', '--commands', ...DOWNLOAD_FLAGS]),
   check: new Set([
     '--format',
     '--unchecked',
@@ -460,6 +463,10 @@ function tryArguments(
   const misfit = FOR_ONE_VERSION.find((flag) => from.length > 0 && values.has(flag));
   if (misfit !== undefined) return `${misfit} is for a try of one version: leave out ${misfit} or --from`;
   if (from.includes('-') && run.files.includes('-')) return 'only one version can come from standard input';
+  const real = readRealCluster(values.get('--commands'));
+  if (typeof real === 'string') return real;
+  if (real.cluster !== undefined && format !== 'text' && format !== 'json')
+    return `--format ${format} has no place for commands: leave out --commands or --format`;
   const ignored = all('--ignore').flatMap((list) => list.match(/[^\s,]+/g) ?? []);
   return {
     ...run,
@@ -467,6 +474,7 @@ function tryArguments(
     format,
     from,
     ignored,
+    commandsFor: real.cluster,
     downloads,
     hasOwnSize: values.has('--nodes') || values.has('--max-nodes'),
   };

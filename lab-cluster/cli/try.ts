@@ -4,6 +4,7 @@ import { unknownNameHint } from '../manifests/validation/warnings/switches.ts';
 import { EXIT_CODES } from '../features/runner/result/result.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { loadTry, type TryReport } from '../index.ts';
+import { printedCommands } from '../pictures/real-clusters.ts';
 import type { TryArguments } from './arguments.ts';
 import { tryFrom } from './change/try-from.ts';
 import type { CiFinding } from './ci/ci-finding.ts';
@@ -40,7 +41,7 @@ export async function runTry(args: TryArguments, output: Output): Promise<number
   while (step.done !== true) step = reading.next(await download(step.value));
   const request = { ...step.value, cluster: tryOptionsOf(args, prepared.images), showPath: named.shown };
   const result = await loadTry()
-    .tryProject({ ...request, ignored: args.ignored, until, progress })
+    .tryProject({ ...request, ignored: args.ignored, until, progress, writesCommands: args.commandsFor !== undefined })
     .finally(() => progress(''));
   if (result.type === 'refused') {
     for (const line of result.errors) output.err(line);
@@ -67,10 +68,11 @@ export async function runTry(args: TryArguments, output: Output): Promise<number
   return written.every(Boolean) ? EXIT_CODES[report.outcome] : 1;
 }
 
-function printReport(report: TryReport, { format, showsAll }: TryArguments, output: Output): void {
+function printReport(report: TryReport, { format, showsAll, commandsFor }: TryArguments, output: Output): void {
   if (format === 'json') return output.out(JSON.stringify(report, undefined, 2));
   if (format === 'sarif' || format === 'github') return printForCi(format, findingsForCi(report), output);
   printScreen(output, (columns) => loadTry().screenLines(report, { columns, showsAll }));
+  if (commandsFor !== undefined) output.out(printedCommands(report.commands, commandsFor));
 }
 
 function findingsForCi({ causes, questions, until }: TryReport): readonly CiFinding[] {

@@ -1,4 +1,5 @@
 // What the editor shows at the end of Apply Folder, and after Open if an image has no page to show. Plain data.
+import type { RealCommands } from './real-clusters.ts';
 import type { Entrance } from './request/entrance-types.ts';
 
 /** The report of `kubelab try`, arranged for a card. */
@@ -20,6 +21,8 @@ export interface ProjectResult {
   /** Sentences about all else that is assumed. */
   readonly assumptions: readonly string[];
   readonly leftOut: readonly string[];
+  /** A result that an earlier release has saved has none. */
+  readonly commands?: RealCommands | undefined;
 }
 
 export interface ResultAddress {

@@ -1,5 +1,6 @@
 // The messages between the lesson page and the extension. The extension decides what the page shows, and sends all of
 // it at every change.
+import type { RealCommands } from '../../lab-cluster/pictures/real-clusters.ts';
 import type {
   Analogy,
   CheckProgress,
@@ -149,6 +150,8 @@ export interface EndPage {
   /** The folder has never had our reference files. */
   readonly isOwnWork: boolean;
   readonly isInBrowser: boolean;
+  /** Those that deploy the learner's own files. */
+  readonly commands: RealCommands;
   readonly notice: string;
   readonly isBusy: boolean;
 }

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { listed, upperFirst } from '../../lab-cluster/base/text/phrases.ts';
 import type { LineEdit, ProjectResult, ResultAddress, ResultFinding } from '../../lab-cluster/pictures/result-types.ts';
+import { realCommandsFold } from '../elements/real-commands.ts';
 import { marked, prose, withNames } from '../explanation/inspector-parts.ts';
 import type { FolderResult } from '../protocol.ts';
 import type { Conductor } from '../store/conductor.ts';
@@ -57,7 +58,7 @@ export function resultBody(folder: FolderResult, context: ResultContext): unknow
   return html`${again}${isAddressFirst ? addresses : nothing}
     ${findingsOf((type) => type === 'mistake')}${otherParts(context)}${findingsOf((type) => type !== 'mistake')}
     ${isAddressFirst ? nothing : addresses}
-    ${needsPart(result, isShort)}${assumedPart(result)}${isShort || isOutdated ? nothing : reportPart('terminal', same, 'quiet')}`;
+    ${needsPart(result, isShort)}${isOutdated ? nothing : commandsPart(result, context.conductor)}${assumedPart(result)}${isShort || isOutdated ? nothing : reportPart('terminal', same, 'quiet')}`;
 }
 
 function againRow(text: string, conductor: Conductor): TemplateResult {
@@ -146,6 +147,13 @@ function needsPart({ needs, caveats }: ProjectResult, isShort: boolean): unknown
     : html`<dl class="report-needs">${rows}</dl>`;
   const notes = caveats.map((text) => html`<p class="report-quiet">${text}</p>`);
   return reportPart('cloud', html`<h2>Your real cluster must provide</h2>${list}${notes}`, 'needs');
+}
+
+/** Files with a mistake aren't ready for a real cluster. */
+function commandsPart({ commands, outcome }: ProjectResult, { copy }: Conductor): unknown {
+  return commands === undefined || outcome === 'failed'
+    ? nothing
+    : reportPart('cloud', realCommandsFold(commands, copy), 'quiet');
 }
 
 function assumedPart({ assumedImages: images, assumptions, leftOut }: ProjectResult): unknown {

@@ -75,6 +75,7 @@ export class CheckVisit {
       acts: film.acts.map(actResult),
       isOwnWork: (await folder.notes()).isOwnWork === true,
       isInBrowser: host.showFolder === undefined,
+      commands: await services.lab.call('projectCommands', { files: await folder.texts() }),
     };
     return this.#toReplay(page, { timeUs }, async () => {
       this.#end = page;
@@ -84,8 +85,8 @@ export class CheckVisit {
   }
 
   async takeAlong(): Promise<void> {
-    const { folder, lesson, show } = this.#parts;
-    const notice = lesson.project && (await takeAlong(folder, lesson.project));
+    const { services, folder, lesson, show } = this.#parts;
+    const notice = lesson.project && (await takeAlong(services.lab, folder, lesson.project));
     if (this.#end !== undefined && notice) show({ ...this.#end, notice });
   }
 

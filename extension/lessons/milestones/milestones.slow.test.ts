@@ -125,7 +125,7 @@ test('a reset, a jump and going back keep the files, and a skip, the reference f
       expect(await filesOf(user)).toEqual(own);
     }
     await presses(user, { type: 'milestone', act: 'takeAlong' }, 1);
-    expect(await filesOf(user)).toEqual({ ...own, 'README.md': expect.stringContaining('real cluster') });
+    expect(await filesOf(user)).toEqual({ ...own, 'REAL-CLUSTER.md': expect.stringContaining('kubectl apply -f') });
     expect(user.transcript).toContain('vscode.openFolder ~/projects/site {"forceNewWindow":true}');
   }));
 

@@ -96,7 +96,7 @@ export class RunningMilestone implements vscode.Disposable {
 
   /** Resolves to a notice for the page, which may be empty. */
   async act(action: MilestoneAction): Promise<string> {
-    if (action.act === 'takeAlong') return takeAlong(this.folder, this.#parts.project);
+    if (action.act === 'takeAlong') return takeAlong(this.#parts.services.lab, this.folder, this.#parts.project);
     await this.#act(action);
     await this.look();
     return '';

@@ -2,26 +2,36 @@
 import { zipSync } from 'fflate/browser';
 import { host } from '#host';
 import type { LessonProject } from '../../../lab-cluster/index.ts';
+import {
+  ABOUT_REAL_COMMANDS,
+  COMMANDS_FILE,
+  REAL_CLUSTER_TITLES,
+  REAL_CLUSTERS,
+  type RealCommands,
+} from '../../../lab-cluster/pictures/real-clusters.ts';
+import type { LabClient } from '../../lab/lab-client.ts';
 import { vscode } from '../../vscode.ts';
 import type { ProjectFolder } from './project-folder.ts';
 
-const README = 'README.md';
+const HEADING = '# Run it on a real cluster';
 
-/** Resolves to a sentence for the page, which may be empty. It adds a README if the project has none. */
-export async function takeAlong(folder: ProjectFolder, { name, solved }: LessonProject): Promise<string> {
+/** Resolves to a sentence for the page, which may be empty. It adds a file with the commands for a real cluster. */
+export async function takeAlong(lab: LabClient, folder: ProjectFolder, { name }: LessonProject): Promise<string> {
   const content = new Map(await folder.bytes());
-  const hasReadme = [...content.keys()].some((path) => path.toLowerCase() === README.toLowerCase());
-  const readme = solved[README] ?? generalReadme(name);
+  const files = await folder.texts();
+  // A file of that name that the learner has written stays as it is.
+  const isOurs = !content.has(COMMANDS_FILE) || files[COMMANDS_FILE]?.startsWith(HEADING) === true;
+  const text = commandsText(await lab.call('projectCommands', { files }));
   if (host.showFolder !== undefined) {
-    if (!hasReadme) await folder.files.write({ [README]: readme });
+    if (isOurs) await folder.files.write({ [COMMANDS_FILE]: text });
     await host.showFolder(folder.files.folder);
     return '';
   }
-  if (!hasReadme) content.set(README, new TextEncoder().encode(readme));
+  if (isOurs) content.set(COMMANDS_FILE, new TextEncoder().encode(text));
   const place = await saveZip(name, content);
   return place === undefined
     ? ''
-    : `A copy of your project is in ${place}. To run it on a real cluster, start with its ${README}.`;
+    : `A copy of your project is in ${place}. To run it on a real cluster, start with its ${COMMANDS_FILE}.`;
 }
 
 async function saveZip(name: string, content: ReadonlyMap<string, Uint8Array>): Promise<string | undefined> {
@@ -32,18 +42,9 @@ async function saveZip(name: string, content: ReadonlyMap<string, Uint8Array>): 
   return target?.path.split('/').at(-1);
 }
 
-/** For a project whose author has written none. */
-function generalReadme(name: string): string {
-  return `# ${name}
-
-These files were written for Kubelab's simulated cluster. **Neither they nor the steps below were tried on a real cluster.**
-
-1. Start a cluster with \`kind create cluster\` or \`minikube start\`. Check that \`kubectl config current-context\` names it.
-2. Build each of your own images with \`docker build -t IMAGE FOLDER\`.
-3. Load it with \`kind load docker-image IMAGE\` or \`minikube image load IMAGE\`. With the tag \`latest\`, also set \`imagePullPolicy: IfNotPresent\`.
-4. Apply the manifests with \`kubectl apply -f FOLDER\`, or a kustomization with \`kubectl apply -k FOLDER\`.
-5. Reach a Service with \`kubectl port-forward service/NAME 8080:PORT\`.
-
-An Ingress, a Gateway and a LoadBalancer Service each need a controller that you install or start yourself. NetworkPolicies need a network plugin that enforces them. Start times, CPU and memory use will differ from the simulation.
-`;
+function commandsText(commands: RealCommands): string {
+  const sections = REAL_CLUSTERS.map(
+    (cluster) => `## ${REAL_CLUSTER_TITLES[cluster]}\n\n~~~sh\n${commands[cluster]}\n~~~`,
+  );
+  return `${[HEADING, ABOUT_REAL_COMMANDS, ...sections].join('\n\n')}\n`;
 }

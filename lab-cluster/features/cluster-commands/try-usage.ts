@@ -2,7 +2,7 @@
 import { AS_IN_CONFIG, RELEASE_SYNOPSIS, releaseUsage } from './release-arguments.ts';
 
 export const TRY_USAGE = `kubelab try [FOLDER…] [--all] [--format FORMAT] [--ignore NAMES] [--seed N] [--images DIR]
-  [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]
+  [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME] [--commands FOR]
   ${RELEASE_SYNOPSIS}
 
 Finds the manifests, Helm charts, overlays and Dockerfiles in a folder, checks them, and runs them in a new simulated cluster.
@@ -13,6 +13,7 @@ entry, and prints one screen: what runs, what is wrong, which questions are open
   --all             print everything, not only what fits on one screen
   --format FORMAT   text (default) or json
   --ignore NAMES    accept these mistakes and warnings, with commas between them: NAME, or NAME:OBJECT for one object
+  --commands FOR    also print the commands that deploy it to a real cluster: FOR is kind, minikube or registry
   --seed N          another seed gives another history (default: 1)
   --images DIR      a folder of image files that describe your own images
   --namespace NAME  the namespace of objects that name none; short: -n NAME (default: default)

@@ -27,9 +27,16 @@ const LABELS: readonly (readonly [label: string, kinds: RegExp])[] = [
 
 /** `long`: a row for each need. `card`: one row for each label, whose texts make sense without it. */
 export function needRows(
-  { needs, room }: Pick<TryReport, 'needs' | 'room'>,
+  { needs: listed, builtImages = [], room }: Pick<TryReport, 'needs' | 'builtImages' | 'room'>,
   form: 'short' | 'long' | 'card',
 ): readonly NeedRow[] {
+  const otherImages = builtImages.filter(
+    (image) => !listed.some(({ kind, name }) => kind === 'image' && name === image),
+  );
+  const needs = [
+    ...listed,
+    ...otherImages.map((name): ReportedNeed => ({ kind: 'image', name, text: name, neededBy: [] })),
+  ];
   // The user must act on those that nothing makes.
   const sorted = needs.toSorted((a, b) => Number(a.madeFrom !== undefined) - Number(b.madeFrom !== undefined));
   const groups = grouped(sorted, ({ kind }) =>

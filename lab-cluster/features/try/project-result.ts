@@ -45,6 +45,7 @@ export function projectResult(report: TryReport, written: Written): ProjectResul
     assumedImages: assumedImages(written),
     assumptions: assumedTexts(report, Infinity),
     leftOut: report.leftOut,
+    commands: report.commands,
   };
 }
 

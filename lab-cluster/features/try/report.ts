@@ -18,6 +18,7 @@ import { resultOf } from '../runner/result/result.ts';
 import { distinctObjects, type TrialFindings } from './findings.ts';
 import { isLocalImage } from './met-needs.ts';
 import { stageOf } from './order.ts';
+import { realCommands } from './real-cluster/commands.ts';
 import { isDelivered, type Trial } from './trial.ts';
 import type { TryReport } from './try-types.ts';
 import { assumes, needsLargeNode, USUAL_NODE } from './workload-results.ts';
@@ -70,6 +71,7 @@ export function reportOf(trial: Trial, findings: TrialFindings, given: Pick<TryR
         caveat: caveatOf(need),
       };
     }),
+    ...(trial.request.writesCommands === true && { commands: realCommands(trial) }),
     ...given,
   };
 }
@@ -88,12 +90,13 @@ function caveatOf(need: Need): string | undefined {
 function assumedIn(
   trial: Trial,
   answers: readonly Ruled[],
-): Pick<TryReport, 'imageMatches' | 'unknownImages' | 'notRun' | 'storedKinds' | 'assumptions'> {
+): Pick<TryReport, 'imageMatches' | 'builtImages' | 'unknownImages' | 'notRun' | 'storedKinds' | 'assumptions'> {
   const [{ project }, { around }, { release }] = [trial.request, trial.model, trial];
   const containers = around.objects
     .flatMap((object) => workloadOf(object)?.containers ?? [])
     .map(({ container }) => container);
   const used = new Set(containers.map(({ image }) => image));
+  const matches = project.images().matches.filter(({ image }) => used.has(image));
   const unknown = containers.filter((container) => {
     const { traits } = imageOf(container, around);
     return traits?.isUnlisted === true && traits.project === undefined;
@@ -128,10 +131,8 @@ function assumedIn(
     (answer) => workloadOf(answer.object) && (assumes(answer, 'not-run') || workloadState(answer.object) === 'off'),
   );
   return {
-    imageMatches: project
-      .images()
-      .matches.filter(({ image }) => used.has(image))
-      .map((match) => matchText(match, project.root)),
+    imageMatches: matches.map((match) => matchText(match, project.root)),
+    ...(matches.length > 0 && { builtImages: matches.map(({ image }) => image) }),
     unknownImages: [...new Set(unknown.map(({ image = '' }) => image))],
     notRun: notRun.map(({ object }) => objectNameOf(object)),
     storedKinds: [...new Set(stored.map(({ object }) => object.kind))],

@@ -110,6 +110,8 @@ function sectionsOf(report: TryReport, width: number): readonly Section[] {
   }));
   const needs = needRows(report, width === Infinity ? 'long' : 'short');
   const caveats = new Set(report.needs.flatMap(({ caveat }) => caveat ?? []));
+  if (report.commands === undefined && needs.some(({ label }) => label === 'Images'))
+    caveats.add('For the commands that build and deploy all this, add --commands kind, minikube or registry');
   const labelWidth = Math.max(...needs.map(({ label }) => label.length)) + 2;
   return [
     {

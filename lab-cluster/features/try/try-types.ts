@@ -9,6 +9,7 @@ import type { Project } from '../../manifests/project/project-types.ts';
 import type { MadeUpValue } from '../../manifests/project/values/made-up-uses.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import type { Result } from '../../explain/judge/settled/results.ts';
+import type { RealCommands } from '../../pictures/real-clusters.ts';
 import type { FileLine, Findings, Question } from '../runner/result/ledger.ts';
 import type { RunResult } from '../runner/result/result.ts';
 import type { RunOptions } from '../runner/trial-run.ts';
@@ -18,6 +19,8 @@ export interface TryRequest extends RunOptions {
   /** Without `workers`, the nodes are as many and as large as the application needs. */
   readonly cluster: ClusterOptions;
   readonly ignored: readonly string[];
+  /** The report then has the commands for real clusters. */
+  readonly writesCommands?: boolean;
   /** Why dependencies of charts were not downloaded. */
   readonly downloadNotes?: readonly string[];
   /** Turns an absolute path into the one that the user reads. */
@@ -61,6 +64,9 @@ export interface TryReport extends RunResult {
   readonly causes: readonly TryCause[];
   /** A sentence for each image that a Dockerfile of the project builds. */
   readonly imageMatches: readonly string[];
+  /** Their names. A real cluster must get these images from a registry, or have them loaded. */
+  readonly builtImages?: readonly string[];
+  readonly commands?: RealCommands;
   readonly unknownImages: readonly string[];
   /** The workloads of which no pod has run, such as a CronJob before its hour. */
   readonly notRun: readonly ObjectName[];

@@ -7,6 +7,7 @@ import { needsToTry, tryProject } from './try-project.ts';
 import { readWithDependencies } from './with-dependencies.ts';
 import { needsAlone } from '../../manifests/project/needs/local-needs.ts';
 import { projectResult } from './project-result.ts';
+import { commandsOfFiles } from './real-cluster/commands-of-files.ts';
 import { knownRoute } from '../runner/known-route.ts';
 import { namedDatabases } from '../runner/named-databases.ts';
 
@@ -15,6 +16,7 @@ export const trying = {
   tryProject,
   screenLines,
   projectResult,
+  commandsOfFiles,
   knownRoute,
   namedDatabases,
   needsToTry,

@@ -4,6 +4,7 @@ import { INGRESS_CONTROLLERS } from '../../api/networking/ingress/controllers.ts
 import { apiForAction, type KubeApi } from '../../clients/kubectl/kube-api.ts';
 import type { SourceFiles } from '../../clients/rendering/rendering.ts';
 import type { InitOptions } from '../../manifests/project/compose/init/create-manifests.ts';
+import { filesInMemory } from '../../clients/rendering/files-in-memory.ts';
 import { loadProject } from '../../manifests/project/load-project.ts';
 import type { ProjectRequest } from '../../manifests/project/project-types.ts';
 import { type ImageDefinition, type KubeObject, loadTry, type ObjectList } from '../../index.ts';
@@ -76,6 +77,21 @@ export const projectTry = defineMethod({
     // The worker answers other questions between the steps.
     const pause = (): Promise<void> => new Promise((resolve) => lab.platform.after(0, resolve));
     return loadFolders().triedProject(project, params.images, pause);
+  },
+});
+
+/** `files` are the texts of a milestone's folder, by their paths in it. */
+export const projectCommands = defineMethod({
+  name: 'projectCommands',
+  params: { files: check<Readonly<Record<string, string>>>('a map of texts', isMap) },
+  async run(lab, { files }) {
+    const inMemory = filesInMemory(
+      Object.fromEntries(Object.entries(files).map(([path, each]) => [`/project/${path}`, each])),
+    );
+    const run = () =>
+      loadTry().commandsOfFiles(loadProject().readProject({ paths: ['/project'], findsNamespace: true }, inMemory));
+    await lab.extras.fetchFiles?.(run);
+    return run();
   },
 });
 

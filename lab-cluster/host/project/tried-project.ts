@@ -28,6 +28,7 @@ export async function triedProject(
     cluster: { images },
     ignored: ignoredBy(project, 'try'),
     showPath: (path) => path,
+    writesCommands: true,
     progress,
   });
   if (result.type === 'refused') return result.errors.join(' ').replace(/^error: /, '');

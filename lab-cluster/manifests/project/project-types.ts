@@ -350,6 +350,9 @@ export interface ImageMatch {
   readonly image: string;
   readonly dockerfile: string;
   readonly context: string;
+  /** The stage and the arguments of its build. */
+  readonly target?: string;
+  readonly args?: Readonly<Record<string, string>>;
   /** The file that connects the two. Absent if only their names do. */
   readonly through?: string;
   /** The image is not built, and stays assumed. */

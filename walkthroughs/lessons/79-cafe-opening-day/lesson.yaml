@@ -79,7 +79,7 @@ tasks:
 review:
   - A PodDisruptionBudget slows down planned evictions, such as a drain. It can't stop a node from failing.
   - A disk only keeps what the program has actually written to it.
-  - The `README.md` in your folder explains how to run the café on kind or minikube.
+  - When you take your folder along, it comes with the commands that run the café on kind or minikube.
 earlier:
   0.32.0:
     tasks[0].question.ask: Your page has several replicas. Does a drain leave one of them running?

@@ -1,5 +1,7 @@
 // The end of a project. Pride comes first, then the honest note, and then the folder to take along.
 import { html, nothing, type TemplateResult } from 'lit';
+import { COMMANDS_FILE } from '../../../lab-cluster/pictures/real-clusters.ts';
+import { realCommandsFold } from '../../elements/real-commands.ts';
 import { icon } from '../../theme/icons.ts';
 import { addStyles } from '../../theme/styles.ts';
 import { button, footer, heading, inline, type Send, text } from '../parts.ts';
@@ -24,7 +26,8 @@ export function endPage(page: EndPage, send: Send): TemplateResult {
     <ul class="day">${acts.map(row)}</ul>
     ${note === '' ? nothing : html`<div class="honest">${text(note)}</div>`}${notice === '' ? nothing : html`<p class="note">${notice}</p>`}
     <div class="end-buttons">${button('Take the folder along', () => send({ type: 'detour', to: 'folder' }))}${button('Watch the day again', watch(0), 'second')}</div>
-    <p class="small">${gift}. Its README has the steps for trying it on a real cluster.</p>
+    <p class="small">${gift}. Its file ${COMMANDS_FILE} has the commands for a real cluster.</p>
+    ${realCommandsFold(page.commands, (commands) => void navigator.clipboard.writeText(commands))}
     ${figuresFold(figures)}
     ${footer(
       button('Back to the milestone', () => send({ type: 'detour', to: 'milestone' }), 'link'),

@@ -49,7 +49,7 @@ export function takeAlongCard({ milestone, next }: RunningPage, send: Send): Par
   const { hasPassed, figures } = milestone.check.result ?? {};
   const hasEnd = hasPassed === true && figures !== undefined;
   return html`<section class="card" aria-label="Your project"><h2>Take your project along</h2>
-    <p class="muted">So far it has run only in the simulation. Its README has the steps for a real cluster.</p>
+    <p class="muted">So far it has run only in the simulation. It comes with the commands for a real cluster.</p>
     ${takeAlongButton(milestone, 'main', send)}${hasEnd ? button('Visit your running application', () => send({ type: 'detour', to: 'end' }), 'second') : nothing}</section>`;
 }
 

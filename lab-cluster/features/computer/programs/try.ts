@@ -12,9 +12,10 @@ import { readCommandLine, wholeNumber } from '../../cluster-commands/command-lin
 import { EXIT_CODES } from '../../runner/result/result.ts';
 import { loadTry } from '../../try/load-try.ts';
 import type { ComputerLink } from '../computer-link.ts';
+import { printedCommands, readRealCluster } from '../../../pictures/real-clusters.ts';
 import { imagesIn, pathsOf, runningChoice, stepByStep, styled } from './own-cluster.ts';
 
-const FLAGS = new Set(['--format', '--ignore', '--seed', '--images', ...SOURCE_FLAGS]);
+const FLAGS = new Set(['--format', '--ignore', '--seed', '--images', '--commands', ...SOURCE_FLAGS]);
 const COLUMNS = 100;
 
 /** Returns the exit code. Throws an error with a sentence for the user. */
@@ -49,6 +50,7 @@ export function* tryInShell(
   const seed = valid(
     wholeNumber(values.get('--seed') ?? '1') ?? `--seed takes a whole number, not "${values.get('--seed')}"`,
   );
+  const real = valid(readRealCluster(values.get('--commands'))).cluster;
   if (waitFor === undefined)
     throw new Error(
       '"kubelab try" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions',
@@ -59,6 +61,7 @@ export function* tryInShell(
     cluster: { seed, images: folder === undefined ? [] : imagesIn(process, folder) },
     ignored,
     showPath: shown,
+    writesCommands: real !== undefined,
   };
   const result = yield* stepByStep(process, waitFor, (progress) => tryProject({ ...request, progress }));
   if (result.type === 'refused') {
@@ -72,6 +75,7 @@ export function* tryInShell(
       .join('')
       .trimEnd(),
   );
+  if (real !== undefined) screen.push(printedCommands(result.report.commands, real));
   yield* process.print(
     toBytes(`${format === 'json' ? printable(JSON.stringify(result.report, undefined, 2)) : screen.join('\n')}\n`),
   );

@@ -33,10 +33,12 @@ export function projectImages({ root, files, paths, objects, corrections = {} }:
   const found = isEmpty ? [] : matchImages(usedImages(objects), repository, corrections);
   let definitions: readonly ImageDefinition[] | undefined;
   return {
-    matches: found.map(({ used, dockerfile, context, through, isDoubtful, isExact }) => ({
+    matches: found.map(({ used, dockerfile, context, target, args = {}, through, isDoubtful, isExact }) => ({
       image: used.image,
       dockerfile,
       context,
+      ...(target !== undefined && { target }),
+      ...(Object.keys(args).length > 0 && { args }),
       ...(through !== undefined && { through }),
       ...(isDoubtful && { isDoubtful }),
       ...(isExact === true && { isExact }),
