@@ -10,7 +10,7 @@ ports: [6443]
 tlsPorts: [6443]
 healthPorts: []
 healthPaths:
-  - { port: 6443, paths: [/healthz, /livez, /readyz] }
+  - { port: 6443, paths: [/healthz, /livez, /readyz, /version] }
 startTime: 1400ms
 memory: 200Mi
 stop: { after: 100ms }

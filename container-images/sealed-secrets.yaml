@@ -4,7 +4,7 @@ aliases: [ghcr.io/bitnami-labs/sealed-secrets-controller]
 sizeMB: 15
 healthPorts: [8080, 8081]
 healthPaths:
-  - { port: 8080, paths: [/healthz] }
+  - { port: 8080, paths: [/healthz, /readyz] }
   - { port: 8081, paths: [/metrics] }
 startTime: 300ms
 memory: 15Mi

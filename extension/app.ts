@@ -100,6 +100,8 @@ export interface App {
     showField(wish: FieldWish): Promise<void>;
     showLine(uri: string, line: number): Promise<void>;
     explainAt(document: vscode.TextDocument, position: vscode.Position): void;
+    onExplained(listener: (uri: string) => void): vscode.Disposable;
+    endLine(line: { readonly uri: string; readonly number: number }): void;
     markStep(step: ShownStep | undefined): Promise<void>;
   };
   readonly documents: ObjectDocuments;

@@ -106,6 +106,8 @@ export interface ExtensionCommands {
   noteWindow(window: { readonly widthPx: number }): void;
   /** The user has selected an object in a picture, or clicked one part of its card. */
   noteSelection(selection: PickedObject): void;
+  /** The card doesn't tell of the line under the cursor, or no longer does. */
+  endLine(line: Pick<FileLine, 'uri' | 'number'>): void;
   /** The replay has come to another step, or has ended. */
   noteStep(replay: { readonly step: ShownStep | undefined }): void;
   noteBox(box: { readonly address: BoxAddress | undefined }): void;

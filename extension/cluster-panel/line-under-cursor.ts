@@ -6,6 +6,7 @@ import type { CursorLine, FileLine, LineField } from '../../webview/line-protoco
 import type { App } from '../app.ts';
 import { manifestFiles } from '../editor/manifests.ts';
 import { refOfManifest } from '../kube/resources.ts';
+import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import { vscode } from '../vscode.ts';
 
@@ -18,7 +19,8 @@ export class LineUnderCursor implements vscode.Disposable {
   readonly #app: App;
   readonly #subscriptions: vscode.Disposable;
   /** The line that the view has got. */
-  #shown: (Place & Pick<ExplainedField, 'partners'>) | undefined;
+  #shown: (Place & Pick<ExplainedField, 'partners'> & Pick<CursorLine, 'problem'>) | undefined;
+  readonly #explained = new Emitter<string>();
   /** They exist while a line is shown. */
   #marks: readonly vscode.TextEditorDecorationType[] = [];
   /** The newest place, until its answer has arrived. Only one request runs at a time. */
@@ -33,9 +35,13 @@ export class LineUnderCursor implements vscode.Disposable {
       vscode.workspace.onDidChangeTextDocument((event) => this.#noteEdit(event)),
       vscode.window.onDidChangeVisibleTextEditors(() => this.#mark()),
       app.manifests.onDidClose(() => this.#shown?.document.isClosed === true && this.clear()),
+      vscode.languages.onDidChangeDiagnostics(() => this.#checkProblem()),
       app.secrecy.onHide('explanations', () => this.clear()),
     );
   }
+
+  /** Gives the URI of the file. */
+  readonly onExplained = this.#explained.event;
 
   dispose(): void {
     for (const mark of this.#marks) mark.dispose();
@@ -60,6 +66,22 @@ export class LineUnderCursor implements vscode.Disposable {
     this.#shown = undefined;
     this.#mark();
     this.#app.clusterView.panel.post({ type: 'explainLine' });
+  }
+
+  /** The cursor may have moved on meanwhile, and its new line keeps its marks. */
+  unmark({ uri, number }: Pick<FileLine, 'uri' | 'number'>): void {
+    if (String(this.#shown?.document.uri) !== uri || this.#shown?.position.line !== number - 1) return;
+    this.#shown = undefined;
+    this.#mark();
+  }
+
+  /** The check of an edit may end after the user has moved to its line. */
+  #checkProblem(): void {
+    const shown = this.#shown;
+    if (shown === undefined || problemAt(shown.document, shown.position.line)?.message === shown.problem?.message)
+      return;
+    this.#wanted ??= { document: shown.document, position: shown.position };
+    void this.#ask();
   }
 
   #noteEdit({ document, contentChanges }: vscode.TextDocumentChangeEvent): void {
@@ -98,9 +120,10 @@ export class LineUnderCursor implements vscode.Disposable {
       problem,
       field: field && this.#lineField(field, document),
     };
-    this.#shown = { document, position, partners: field?.partners ?? [] };
+    this.#shown = { document, position, problem, partners: field?.partners ?? [] };
     this.#mark();
     this.#app.clusterView.panel.post({ type: 'explainLine', line });
+    if (field !== undefined) this.#explained.fire(line.uri);
   }
 
   #objectAt({ document, position }: Place): string {

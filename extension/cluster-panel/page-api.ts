@@ -41,6 +41,7 @@ function commandsOf(app: App): Commands {
   return {
     noteWindow: ({ widthPx }) => app.columns.noteWindowWidth(widthPx),
     noteSelection: (picked) => app.selection.takeFromView(picked),
+    endLine: (line) => app.selection.endLine(line),
     noteStep: ({ step }) => app.selection.markStep(step),
     remember: ({ field, value }) => memory.keep(field, value),
     noteBox: ({ address }) => (shown.box = address),

@@ -8,6 +8,7 @@ import { refOfManifest } from '../kube/resources.ts';
 import type { Explorer } from '../explorer/explorer.ts';
 import type { PicturePart } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { FieldWish, PickedObject, ShownStep } from '../../webview/extension-api.ts';
+import type { FileLine } from '../../webview/line-protocol.ts';
 import { LineUnderCursor } from './line-under-cursor.ts';
 import type { StepMarks } from './step-marks.ts';
 
@@ -53,12 +54,22 @@ export class SharedSelection implements vscode.Disposable {
     this.#unmark();
     if (ref === undefined) return;
     this.#explorer.reveal(ref);
-    await this.#markManifest(ref, part);
+    await this.#markManifest(ref, this.#app.secrecy.shown('explanations', part));
   }
 
   async markStep(step: ShownStep | undefined): Promise<void> {
     this.#stepMarks ??= import('./step-marks.ts').then(({ StepMarks }) => new StepMarks(this.#app));
     await (await this.#stepMarks).show(step);
+  }
+
+  /** The card no longer tells of this line, or has stayed with something else. */
+  endLine(line: Pick<FileLine, 'uri' | 'number'>): void {
+    this.#line.unmark(line);
+  }
+
+  /** Calls the listener whenever the view gets the explanation of a field. */
+  onExplained(listener: (uri: string) => void): vscode.Disposable {
+    return this.#line.onExplained(listener);
   }
 
   /** Does what a click at this place would do. */

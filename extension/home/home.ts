@@ -96,7 +96,7 @@ export class Home implements vscode.Disposable {
       const viewColumn = await this.#parts.services.columns.forFiles();
       await vscode.window.showTextDocument(document, { viewColumn, preview: false });
       await vscode.commands.executeCommand('kubelab.previewApplication', document.uri);
-      await vscode.commands.executeCommand('kubelab.explainFile', document.uri);
+      await vscode.commands.executeCommand('kubelab.explainFile', document.uri, 'on');
     });
 
   /** Only the web app has a place for the files that a pasted Compose file becomes. */

@@ -49,11 +49,10 @@ export function guidanceOf(step: StepId, facts: TourFacts): Guidance {
   const { pods } = facts;
   if (step === 'open') return COURSE;
   if (step === 'typo') return typo(facts);
-  if (step === 'read') return read(facts);
   if (facts.isPaused) return { text: ['The cluster is paused, so nothing in it can change.'], operation: 'resume' };
   if (pods === undefined)
     return step === 'sample' ? FIRST : { text: ['This step needs the sample in the cluster.'], operation: 'apply' };
-  return { sample, replay, request, forecast, inside, kubectl, failure }[step]({ ...facts, pods });
+  return { sample, read, replay, request, forecast, inside, kubectl, failure }[step]({ ...facts, pods });
 }
 
 const FIRST: Guidance = {

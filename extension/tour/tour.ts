@@ -135,10 +135,8 @@ class Tour {
       appliedFiles.onChange(update),
       lab.onState(update),
       store.onChange(() => void this.#forgetEndedFault()),
-      vscode.window.onDidChangeTextEditorSelection(({ textEditor, kind }) => {
-        const { Keyboard, Mouse } = vscode.TextEditorSelectionChangeKind;
-        if (String(textEditor.document.uri) !== String(sample.uri) || (kind !== Keyboard && kind !== Mouse)) return;
-        this.#operations.add('explainLine');
+      this.#app.selection.onExplained((uri) => {
+        if (uri === String(sample.uri)) this.#operations.add('explainLine');
         update();
       }),
       terminals.onLine(({ line, exitCode }) => {
@@ -172,7 +170,7 @@ class Tour {
     if (sample === undefined || operation === undefined || OPERATIONS[operation] !== label) return;
     await this.#carryOut(operation, sample);
     // These count when the file, the cluster or the terminal shows them.
-    if (!['makeTypo', 'applyEdit', 'listPods'].includes(operation)) this.#operations.add(operation);
+    if (!['explainLine', 'makeTypo', 'applyEdit', 'listPods'].includes(operation)) this.#operations.add(operation);
   }
 
   async #carryOut(operation: Operation, sample: Sample): Promise<unknown> {

@@ -4,6 +4,7 @@ import type { LineSubject } from '../subjects/line.ts';
 import type { HostLink } from './host-link.ts';
 import { shownPart } from './secrecy.ts';
 import { sceneOf } from './subject.ts';
+import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
 
 export class CursorLines {
@@ -14,15 +15,26 @@ export class CursorLines {
   constructor(store: ViewStore, host: HostLink) {
     this.#store = store;
     this.#host = host;
+    let last: CursorLine | undefined;
+    store.subscribe(() => {
+      const before = last;
+      last = this.#shown?.line;
+      if (before !== undefined && last === undefined) this.#end(before);
+    });
   }
 
-  explain(wanted: CursorLine | undefined): void {
+  explain(line: CursorLine | undefined): void {
     const { state } = this.#store;
-    const line = shownPart(state, 'explanations', wanted);
-    if (line === undefined) return void (this.#shown && this.#store.dispatch({ do: 'select', selection: undefined }));
-    if (state.levels.length > 0 || sceneOf(state.subject).kind !== 'cluster-now') return;
-    this.#store.dispatch({ do: 'select', selection: { kind: 'line', line } });
-    void this.#findReplay();
+    if (line !== undefined && shownPart(state, 'explanations', line) !== undefined && isAtRest(state)) {
+      this.#store.dispatch({ do: 'select', selection: { kind: 'line', line } });
+      return void this.#findReplay();
+    }
+    if (this.#shown !== undefined) this.#store.dispatch({ do: 'restore', part: { subject: sceneOf(state.subject) } });
+    if (line !== undefined) this.#end(line);
+  }
+
+  #end({ uri, number }: CursorLine): void {
+    this.#host.extension.endLine({ uri, number });
   }
 
   get #shown(): LineSubject | undefined {
@@ -42,4 +54,11 @@ export class CursorLines {
     if (this.#shown?.line !== line) return this.#findReplay();
     if (replay !== null) this.#store.dispatch({ do: 'select', selection: { kind: 'line', line, replay } });
   }
+}
+
+/** The user opened neither a request's path nor a folder's result. But they need its findings while they edit. */
+function isAtRest({ subject, levels, result }: ViewState): boolean {
+  const hasFindings = result?.state.type === 'done' && result.state.result.findings.length > 0;
+  const isFree = levels.every(({ kind }) => kind === 'known' || (kind === 'result' && !hasFindings));
+  return isFree && ['cluster-now', 'packet'].includes(sceneOf(subject).kind);
 }

@@ -4,6 +4,7 @@ import type { PartnerRole, SpanId } from '../../lab-cluster/index.ts';
 import { type Actor, ACTOR_TITLES } from '../../lab-cluster/pictures/field-actors.ts';
 import type { Phrase } from '../../lab-cluster/pictures/flow-types.ts';
 import type { CursorLine, LineField } from '../line-protocol.ts';
+import { shownApplication } from '../store/application.ts';
 import { type Caption, type Cell, type Offer, plainCaption } from '../store/caption.ts';
 import { sentence } from '../store/format.ts';
 import { loopObject } from '../store/loops.ts';
@@ -67,9 +68,10 @@ function withStrongName({ card, kind, name }: LineField): Phrase {
 }
 
 /** The file may differ from the cluster, so this sentence doesn't refer to the line's value. */
-function presentState({ picture }: ViewData, object: string): string {
-  const service = picture.services.find(({ namespace, name }) => `services/${namespace}/${name}` === object);
-  if (service !== undefined) return service.type === 'ExternalName' ? '' : readyPods(service.readyEndpoints);
+function presentState(view: ViewData, object: string): string {
+  const { picture } = view;
+  if (picture.services.some(({ namespace, name }) => `services/${namespace}/${name}` === object))
+    return podsBehind(view, object);
   const pods = [...picture.pods.values()].filter((pod) => [pod.workload, podObject(pod)].includes(object));
   const ready = pods.filter((pod) => pod.ready && !pod.terminating).length;
   if (object.startsWith('pods/'))
@@ -77,6 +79,14 @@ function presentState({ picture }: ViewData, object: string): string {
   // The pods of a Job are meant to end, so their readiness is no news.
   const isCounted = !/^(?:cron)?jobs\//.test(object) && picture.loops.some((row) => loopObject(row) === object);
   return isCounted ? readyPods(ready) : '';
+}
+
+/** Empty for a Service that selects no workload, because its endpoints needn't be pods. */
+function podsBehind(view: ViewData, service: string): string {
+  const lines =
+    shownApplication(view)?.diagram.lines.filter(({ from, role }) => from === service && role === 'selects') ?? [];
+  const count = new Set(lines.flatMap(({ endpoints = [] }) => endpoints)).size;
+  return lines.length === 0 ? '' : ` Right now it has ${count === 0 ? 'no pod' : counted(count, 'pod')} behind it.`;
 }
 
 function readyPods(count: number): string {

@@ -48,11 +48,13 @@ test('the card explains the line, links to its partners, and gives way when the 
   expect([sentence(), isLit()]).toEqual([resting, false]);
 });
 
-test('Esc brings the usual card back', async () => {
+test('Esc brings the usual card back, and lets the editor drop its marks', async () => {
   const view = await open(shopScene(shop));
   await view.receive({ type: 'explainLine', line });
+  view.sent();
   await press('Escape');
   expect(view.state.subject.kind).toBe('cluster-now');
+  expect(view.sent()).toEqual([{ type: 'endLine', uri: place.uri, number: 28 }]);
 });
 
 test('a problem of the file or of the cluster comes before the explanation', async () => {

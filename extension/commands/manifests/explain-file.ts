@@ -14,7 +14,8 @@ export const explainFile = defineCommand({
   palette: inManifest,
   picker: { name: 'files', hint: 'show or hide a plain note beside each line' },
   menus: [{ menu: 'editor/title', when: inManifest, group: 'navigation@4' }],
-  async run(app, uri) {
+  /** With `wish` set to `on`, it never hides the notes. */
+  async run(app, uri, wish) {
     // While the cluster view has the focus, no editor is active.
     const document = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors]
       .flat()
@@ -26,6 +27,7 @@ export const explainFile = defineCommand({
       return void showInformation(
         'Open a YAML file with a Kubernetes manifest first. kubelab can’t explain templates.',
       );
-    app.notes.toggle(document.uri);
+    if (wish === 'on') app.notes.set(document.uri, true);
+    else app.notes.toggle(document.uri);
   },
 });

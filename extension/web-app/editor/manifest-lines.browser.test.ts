@@ -26,7 +26,7 @@ test('the card explains the line under the cursor, and leads to the replay that 
   await tab.cluster.getByRole('tab', { name: 'Application' }).click();
 
   await line('app: web').last().click();
-  await expect(card).toContainText('Right now there are 3 ready pods.');
+  await expect(card).toContainText('Right now it has 3 pods behind it.');
   await expect(card).toContainText(/Must match\s*the label in Deployment web, line\s14/);
   await expect(tab.editor).toBeFocused();
   await expect(tab.cluster.locator('[data-part="lit"] rect')).not.toHaveCount(0);

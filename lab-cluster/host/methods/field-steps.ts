@@ -49,7 +49,9 @@ export const stepOfField = defineMethod({
           (use) => use.object === object && actors.includes(use.actor) && valueSeenAt(use, path) !== undefined,
         ),
       );
-      const step = using ?? steps.find(({ gates }) => gates !== undefined && actors.includes('kube-apiserver'));
+      const step =
+        using ??
+        steps.find(({ gates, objects }) => gates && objects.includes(object) && actors.includes('kube-apiserver'));
       if (step !== undefined) return { root, step: step.number };
     }
     return null;

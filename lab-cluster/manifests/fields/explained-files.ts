@@ -73,7 +73,7 @@ export class ExplainedFiles {
   linesUsed(file: string, offset: number, use: FieldUse): readonly number[] {
     const used = this.#valuesAt(file, offset).filter(({ field, value }) => {
       const seen = valueSeenAt(use, field.path);
-      return field.actors.includes(use.actor) && seen !== undefined && isStoredAs(value, seen);
+      return field.actors.includes(use.actor) && seen !== undefined && isStoredAs(value, seen, field.path);
     });
     return [...new Set(used.map(({ field }) => field.line))];
   }
@@ -116,7 +116,8 @@ export class ExplainedFiles {
     if (value === undefined || value === null || (value === '' && !row.explainsEmpty)) return undefined;
     if (placed.document.faultyFields.some((fault) => isNear(fault, path))) return undefined;
     const partnersAt = (at: FieldPath): readonly Partner[] => this.#partnersAt(written.object, at);
-    const [note, card] = row.sentences(new Field(written, path, file, partnersAt)) ?? [];
+    const read = new Field(written, path, file, partnersAt);
+    const [note, card] = row.sentences(read) ?? [];
     if (note === undefined || card === undefined) return undefined;
     return {
       start: placed.start + field.start,
@@ -127,7 +128,7 @@ export class ExplainedFiles {
       note: oneLine(note),
       card: oneLine(card),
       partners: partnersAt(path),
-      actors: row.actors,
+      actors: row.actors.filter((actor) => row.isIdle?.(actor, read) !== true),
       part: row.part,
     };
   }

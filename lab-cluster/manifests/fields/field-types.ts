@@ -16,6 +16,8 @@ export interface Row {
   readonly pattern: string;
   /** In the order in which they act. Empty if the field is only for people or for other tools. */
   readonly actors: readonly Actor[];
+  /** Whether one of them has nothing to do for this object, as kube-proxy for a headless Service. */
+  readonly isIdle?: (actor: Actor, field: Field) => boolean;
   readonly part: PicturePart;
   /** Undefined if there is nothing to say about this value. */
   readonly sentences: (field: Field) => Sentences | undefined;

@@ -117,6 +117,17 @@ test('a rule allows its verbs only in its API groups, and for requests with its 
   expect(sentencesOf(named, 'verbs')).toContain('doesn’t allow an ordinary create request');
 });
 
+test.each([
+  ['type: LoadBalancer', 'type', ['kube-apiserver', 'service-controller']],
+  ['type: NodePort', 'type', ['kube-apiserver']],
+  ['clusterIP: None', 'clusterIP', ['coredns']],
+  ['selector: { app: web }', 'name: http', ['endpointslice-controller', 'kube-proxy']],
+  ['clusterIP: None', 'name: http', []],
+])('in a Service with %s, the components that act on %s are %j', (spec, field, actors) => {
+  const text = service(`${spec}, ports: [{ port: 80, name: http }]`);
+  expect(explained(text).fieldAt(FILE, text.lastIndexOf(field))?.actors).toEqual(actors);
+});
+
 test('two resources in one string are not taken for a list', () => {
   const text = role('resources: ["pods, services"], verbs: [get]');
   expect(sentencesOf(text, 'resources')).toMatch(/^“pods, services” counts as one name, and matches nothing/);

@@ -10,12 +10,20 @@ export function valueSeenAt({ values }: FieldUse, path: FieldPath): unknown {
   return around && valueAt(around.value, path.slice(around.path.length));
 }
 
-/** The API server adds defaults and respells quantities, so a stored value can have more than the written one. */
-export function isStoredAs(written: unknown, stored: unknown): boolean {
-  if (typeof written !== 'object') return written === stored || isSameQuantity(written, stored);
+/** The API server respells the quantities in these fields. */
+const QUANTITIES: readonly unknown[] = ['requests', 'limits', 'sizeLimit', 'averageValue'];
+
+/** The API server adds defaults, and admission may add volumes, so a stored value can have more than the written one. */
+export function isStoredAs(written: unknown, stored: unknown, path: FieldPath): boolean {
+  if (typeof written !== 'object')
+    return written === stored || (path.some((step) => QUANTITIES.includes(step)) && isSameQuantity(written, stored));
   if (written === null) return true;
   if (typeof stored !== 'object' || stored === null) return false;
-  return Object.entries(written).every(([key, value]) => isStoredAs(value, (stored as Record<string, unknown>)[key]));
+  if (Array.isArray(stored) && typeof stored[0] !== 'object' && stored.length !== Object.keys(written).length)
+    return false;
+  return Object.entries(written).every(([key, value]) =>
+    isStoredAs(value, (stored as Record<string, unknown>)[key], [...path, key]),
+  );
 }
 
 function isSameQuantity(written: unknown, stored: unknown): boolean {

@@ -38,8 +38,12 @@ function image(f: Field): Sentences | undefined {
   const named = `${/^v?\d/.test(textOf(tag)) ? 'version' : 'with the tag'} ${textOf(tag)}`;
   const tagged = isLatest ? 'in whichever version has the tag latest' : named;
   const version = digest === undefined ? tagged : 'in exactly the build with this digest';
+  // Such a name is often that of an image that the user has built and loaded.
+  const mayBeLoaded = registry === 'docker.io' && !what.includes('/') && f.at('imagePullPolicy') === 'IfNotPresent';
   return [
-    `Run ${what}, ${version}, from ${from}.`,
+    mayBeLoaded
+      ? `Run ${what}, ${version}. A node that lacks it asks ${from}.`
+      : `Run ${what}, ${version}, from ${from}.`,
     `${upperFirst(f.container)} runs the image ${what} from ${from}, ${version}.`,
   ];
 }
@@ -301,7 +305,7 @@ const mountRows = below('volumeMounts[]', [
     `${upperFirst(f.container)} mounts the volume ${f.text} at ${f.textAt('mountPath')}. The pod must have a volume with that name.`,
   ]),
   row('mountPath', KUBELET, 'line', (f) => [
-    `The program finds it at ${f.text}.`,
+    `Inside the container, the volume appears at ${f.text}.`,
     `${upperFirst(f.container)} sees the volume ${f.textAt('name')} at ${f.text}. That hides whatever the image has there.`,
   ]),
   row('subPath', KUBELET, 'line', (f) => [

@@ -1,4 +1,5 @@
 // The rows of a Service.
+import type { Actor } from '../../../pictures/field-actors.ts';
 import type { Row, Sentences } from '../field-types.ts';
 import { type Field, sizeOf } from '../field.ts';
 import { andTheOthers, label } from '../words/selectors.ts';
@@ -89,6 +90,12 @@ const type = byValue((f) => ({
   ],
 }));
 
+function isIdle(actor: Actor, f: Field): boolean {
+  if (actor === 'service-controller') return f.at('/spec/type') !== 'LoadBalancer';
+  if (actor === 'endpointslice-controller') return isAlias(f) || !hasSelector(f);
+  return actor === 'kube-proxy' && (isAlias(f) || isHeadless(f));
+}
+
 export const serviceRows: readonly Row[] = rowsOf(
   ['Service'],
   below('spec', [
@@ -109,7 +116,12 @@ export const serviceRows: readonly Row[] = rowsOf(
       `Port ${f.textAt('port')} of ${f.owner} is called ${f.text}. With several ports, each one needs a name.`,
     ]),
     row('ports[].protocol', ['kube-proxy'], 'ports', (f) =>
-      isAlias(f) ? IGNORED : [`This entry is for ${f.text}.`, `${f.owner} uses ${f.text} on port ${f.textAt('port')}.`],
+      isAlias(f)
+        ? IGNORED
+        : [
+            `Clients must use the protocol ${f.text} on this port.`,
+            `${f.owner} uses ${f.text} on port ${f.textAt('port')}.`,
+          ],
     ),
     row('ports[].appProtocol', ['endpointslice-controller'], 'ports', (f) => [
       `This is a hint for proxies that the port speaks ${f.text}.`,
@@ -175,4 +187,4 @@ export const serviceRows: readonly Row[] = rowsOf(
       })),
     ),
   ]),
-);
+).map((each) => ({ ...each, isIdle }));

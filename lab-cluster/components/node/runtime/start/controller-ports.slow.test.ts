@@ -91,7 +91,7 @@ test.each([
   const report = await triedPage(CERT_MANAGER, 9403, path);
   expect(report.outcome).toBe('not-judged');
   expect(report.questions[0]?.text).toContain(
-    `asks for ${path}, but on port 9403 the image ${CERT_MANAGER} serves /livez`,
+    `asks for ${path}, but on port 9403 of ${CERT_MANAGER} kubelab knows only /livez`,
   );
 });
 

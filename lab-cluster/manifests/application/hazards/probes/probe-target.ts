@@ -81,7 +81,7 @@ const causes = defineWording({
   unknownPath: (evidence: { port: number; asked: string; known: readonly string[]; container: Container }) => {
     const { port, asked, known, container } = evidence;
     return {
-      because: `the probe asks for ${asked}, but on port ${port} the image ${container.image} serves ${listed(known)}`,
+      because: `the probe asks for ${asked}, but on port ${port} of ${container.image} kubelab knows only ${listed(known)}`,
       repair: safe('Correct the path or the port of the probe'),
     };
   },
