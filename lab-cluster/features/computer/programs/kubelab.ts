@@ -83,6 +83,7 @@ const FILE_COMMANDS: Readonly<Record<FileCommand, string>> = {
   try: TRY_USAGE,
   'what-if': WHAT_IF_USAGE,
 };
+const INIT_ELSEWHERE = `this terminal has no "kubelab init". Run it on your own computer, or open the Compose file in the editor, and choose Create Manifests from Compose`;
 const USAGE_FOR_FILES = new Map(Object.entries(FILE_COMMANDS));
 
 export function createKubelab(link: ComputerLink): Tool {
@@ -110,6 +111,7 @@ export function createKubelab(link: ComputerLink): Tool {
       if (refusal !== undefined) return yield* fail(process, refusal);
       try {
         if (name === 'try') return yield* tryInShell(process, link, rest);
+        if (name === 'init') return yield* fail(process, INIT_ELSEWHERE);
         if (name === 'confirm') return yield* confirmInShell(process, rest);
         if (name === 'explain') return yield* explainInShell(process, rest);
         if (name === 'what-if')

@@ -1,5 +1,15 @@
 // A Compose file as a tree of interpolated values that know their lines, and Compose's rules for merging two of them.
-import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments, type Scalar } from 'yaml';
+import {
+  isAlias,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  LineCounter,
+  parseAllDocuments,
+  type Scalar,
+  type YAMLError,
+} from 'yaml';
 import { cleanPath } from '../../../base/text/clean-path.ts';
 import { keyText, type YamlDocument } from '../../../clients/kubectl/yaml-documents.ts';
 import type { FilePlace } from '../project-types.ts';
@@ -94,9 +104,17 @@ export function parseEntries(path: string, text: string, folder: string, scope: 
   const options = { lineCounter, prettyErrors: false, intAsBigInt: true, logLevel: 'silent' } as const;
   return parseAllDocuments(text, options).map((document) => {
     const [error] = document.errors;
-    if (error !== undefined) throw new ComposeError(placeAt(error.pos[0]), `this isn't valid YAML: ${error.message}`);
+    if (error !== undefined) throw syntaxError(text, error, placeAt);
     return convert(document, document.contents, document.contents, 0);
   });
+}
+
+/** A file that was copied from a web page often has one of two faults, and the parser names neither. */
+function syntaxError(text: string, { pos, message }: YAMLError, placeAt: (start: number) => FilePlace): ComposeError {
+  const [fence, space] = [text.search(/^```/m), text.search(/(?<=^ *|[:-])\u00a0/m)];
+  if (fence >= 0) return new ComposeError(placeAt(fence), 'this line belongs to Markdown. Remove it');
+  if (space >= 0) return new ComposeError(placeAt(space), 'this line has a no-break space. Type a normal space there');
+  return new ComposeError(placeAt(pos[0]), `this isn't valid YAML: ${message}`);
 }
 
 /** Compose reads a number first, and then turns it into text. So 1.10 becomes 1.1, and 010 becomes 8. */

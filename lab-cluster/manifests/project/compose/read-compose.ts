@@ -56,7 +56,7 @@ export interface EnvFile {
 
 const MAX_FILES = 50;
 const EXAMPLE_ENDS = ['.example', '.sample', '.template', '.dist'];
-const SHELL_FOLDERS: Readonly<Record<string, string>> = { PWD: '.', HOME: '~' };
+const SHELL_FOLDERS = new Map(Object.entries({ PWD: '.', HOME: '~' }));
 
 /** Throws a `ComposeError`. By default, the values of all env files are private. */
 export function readCompose(
@@ -124,7 +124,7 @@ class Reader {
     const values = new Map([['COMPOSE_PROJECT_NAME', name]]);
     const [file = '', privateValues] = [files.at(-1), this.#privateValues];
     const examples = this.#exampleOf(file);
-    const fallbackOf = (key: string): string | undefined => examples.get(key) || SHELL_FOLDERS[key];
+    const fallbackOf = (key: string): string | undefined => examples.get(key) || SHELL_FOLDERS.get(key);
     const scope: Scope = {
       privateValues,
       get: (key) => outer?.get(key) ?? values.get(key),

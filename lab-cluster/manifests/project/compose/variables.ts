@@ -25,13 +25,19 @@ export interface PrivateValue {
 /** A marker is one character of Unicode's last plane for private use, so it survives any splitting of a text. */
 const FIRST_MARKER = 0x10_00_00;
 export const MARKERS = /[\u{100000}-\u{10FFFD}]/gu;
+const MAX_MARKERS = 60_000;
 const MAX_CHARACTERS = 200_000;
 
 export class PrivateValues {
   readonly #values: PrivateValue[] = [];
+  readonly #indexes = new Map<string, number>();
 
   mark(value: PrivateValue): string {
-    return String.fromCodePoint(FIRST_MARKER + this.#values.push(value) - 1);
+    const id = JSON.stringify(value);
+    const index = this.#indexes.get(id) ?? this.#values.push(value) - 1;
+    this.#indexes.set(id, index);
+    if (index >= MAX_MARKERS) throw new ComposeError({ path: value.file, line: 1 }, 'there are too many variables');
+    return String.fromCodePoint(FIRST_MARKER + index);
   }
 
   in(text: string): readonly PrivateValue[] {

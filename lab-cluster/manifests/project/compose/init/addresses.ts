@@ -11,6 +11,7 @@ export interface Port {
 }
 
 const HOST_VARIABLE = /HOST|SERVER|ADDR|URL|URI|ENDPOINT|BROKER|NODES|SEEDS|UPSTREAM|BACKEND|SERVICE|CONNECT$/i;
+const OTHER_VARIABLE = /SERV(?:ICE|ER)_?NAME$|PASS(?:WORD)?$|USER(?:NAME)?$|(?:DB|DATABASE)(?:_NAME)?$/i;
 const CONFIG_FILE = /(?:\.(?:conf|cfg|template|properties|toml)|\/Caddyfile|\/conf|\/application[\w-]*\.ya?ml)$/;
 const NAMES = /(?<![\w.-])[A-Za-z\d][\w.-]*(?::(\d{2,5})(?![\w.@]))?/g;
 /** What stands before a host that has no port: a URL's start, a key such as `Server=`, or an option such as `-h`. */
@@ -39,7 +40,11 @@ export class Addresses {
         ...links.flatMap(([name, alias]) => (name === service.name ? (alias ?? name) : [])),
       ];
       for (const alias of aliases) this.#fixedNames.add(alias);
-      const others = [...textsAt(settings, 'container_name'), ...textsAt(settings, 'hostname')];
+      // A hostname with dots is usually the public one, which must stay.
+      const others = [
+        ...textsAt(settings, 'container_name'),
+        ...textsAt(settings, 'hostname').filter((name) => !name.includes('.')),
+      ];
       for (const name of [...aliases, ...others]) if (name !== 'localhost') this.#hosts.set(name, draft);
     }
     for (const draft of drafts) this.#hosts.set(draft.service.name, draft);
@@ -70,7 +75,11 @@ export class Addresses {
       const draft = this.#hosts.get(host);
       if (draft === undefined) return whole;
       const [before, after] = [text.slice(Math.max(0, at - 40), at), text.slice(at + whole.length, at + 300)];
-      const isListed = HOST_VARIABLE.test(variable) && /(?:^|,\s*)$/.test(before) && /^(?:$|[,:/])/.test(after);
+      const isListed =
+        HOST_VARIABLE.test(variable) &&
+        !OTHER_VARIABLE.test(variable) &&
+        /(?:^|,\s*)$/.test(before) &&
+        /^(?:$|[,:/])/.test(after);
       const hasPort =
         (port !== undefined || /^:[$\u{100000}-\u{10FFFD}]/u.test(after)) &&
         !/\/$|image/i.test(before.replace('//', '') + variable);

@@ -60,6 +60,12 @@ test('changes an invalid name in addresses, but not where it names a user or a d
   expect(object('Service', 'my-db-2')).toMatchObject({ spec: { ports: [5432, 82, 81].map((port) => ({ port })) } });
 });
 
+test("leaves a public hostname and a service's own label as they are", () => {
+  const environment = '{PUBLIC_URL: "https://git.example.com", OTEL_SERVICE_NAME: my_git}';
+  const { container } = created(`  my_git: {image: acme/git, hostname: git.example.com, environment: ${environment}}`);
+  expect(container('my-git')).toMatchObject({ env: [{ value: 'https://git.example.com' }, { value: 'my_git' }] });
+});
+
 test('gives a Service to what is called or published, and a headless one if no port is known', () => {
   const { names, object } = created(`
   web: {image: acme/web, ports: ["8080:80"], depends_on: [api], links: ["cache:redis"]}
@@ -212,6 +218,7 @@ test('reads a file that Windows has saved, in UTF-8 or UTF-16', () => {
 test.each([
   ['', 'compose.yaml:1: the file is empty'],
   ['services:\n  web:\n\timage: nginx', "compose.yaml:3: this isn't valid YAML"],
+  ['services:\n  web:\n    image:\u00a0a\n    user: b', 'compose.yaml:3: this line has a no-break space'],
   ['services: [web]', 'compose.yaml:1: services must be a map'],
   ['services:\n  web:\n    ports: [80]', 'compose.yaml:2: service web must have an image or a build'],
   ['services:\n  web:\n    image: ${TAG', 'compose.yaml:3: a variable must look like'],

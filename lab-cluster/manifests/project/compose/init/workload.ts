@@ -208,7 +208,13 @@ function podComments({ settings, isJob }: Draft): readonly Comment[] {
   return [
     needed.length > 0 &&
       `depends_on: Kubernetes starts all pods at once. This one must retry until ${listed(needed, 8)} ${needed.length === 1 ? 'is' : 'are'} ready, or wait in an init container.`,
-    restart && !isJob && 'restart: a Deployment always restarts its containers.',
+    restart &&
+      (isJob
+        ? 'restart: a Job retries until it has succeeded once.'
+        : 'restart: a Deployment always restarts its containers.'),
+    isJob &&
+      (entryAt(settings, 'deploy', 'replicas') ?? entryAt(settings, 'scale')) &&
+      'replicas: a Job runs one pod, unless you set its parallelism.',
     ...keys.map((key) => Object.hasOwn(INSTEAD, key) && `${key}: ${INSTEAD[key]}.`),
     otherKeys(settings, '', [...CONVERTED, ...Object.keys(INSTEAD)]),
   ];
