@@ -10,6 +10,7 @@ import type { App } from './app.ts';
 import type { RegisteredCommand } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
 import { DebugSupport } from './debug/debug-support.ts';
+import { Drafts } from './drafts/drafts.ts';
 import { ApplicationWarnings } from './editor/application-warnings.ts';
 import { Leftovers } from './editor/lenses/leftovers.ts';
 import { createCodeLenses } from './editor/lenses/code-lens.ts';
@@ -95,20 +96,14 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const verdicts = new ClusterVerdicts(lab, secrecy);
   const rejections = new Rejections(lab, clusterView, { columns, secrecy, showLog: () => log.show() });
   const results = new FolderResults({ lab, store, clusterView, columns, sources });
-  const applying = {
-    rejections,
-    results,
-    standInChoices: new Map(),
-    leftovers: new Leftovers(() => app),
-    lensProviders: [],
-  };
   const app: App = {
     extension,
     commands: [],
-    lensAnswers: new Set(),
     ...cluster,
     ...editor,
-    ...applying,
+    rejections,
+    results,
+    ...applyMemory(() => app),
     terminals,
     verdicts,
     sources,
@@ -133,6 +128,9 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     get warnings() {
       return warnings;
     },
+    get drafts() {
+      return drafts;
+    },
     get selection() {
       return selection;
     },
@@ -142,11 +140,12 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   };
   const links = createLinkLoader(app);
   const warnings: ApplicationWarnings = new ApplicationWarnings(app, files);
+  const drafts: Drafts = new Drafts(app);
   const explorer = explorerOf(app);
   const selection: SharedSelection = new SharedSelection(app, explorer);
   clusterView.panel.serve(createPageApi(app));
   extension.subscriptions.push(
-    vscode.Disposable.from(sources, results, app.notes, app.rejections, ...connectStore(lab, store, mapper)),
+    vscode.Disposable.from(drafts, sources, results, app.notes, app.rejections, ...connectStore(lab, store, mapper)),
     vscode.Disposable.from(lab, activities, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
     vscode.Disposable.from(
       columns,
@@ -172,6 +171,11 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   manifests.start();
   void app.logTerminals.reopen();
   return app;
+}
+
+/** What the editor remembers about earlier Applies and forecasts. */
+function applyMemory(app: () => App): Pick<App, 'standInChoices' | 'leftovers' | 'lensProviders' | 'lensAnswers'> {
+  return { standInChoices: new Map(), leftovers: new Leftovers(app), lensProviders: [], lensAnswers: new Set() };
 }
 
 export function registerCommands<Services extends App>(

@@ -32,6 +32,8 @@ import type { FolderResults } from './project/result/folder-results.ts';
 import type { SourceSupport } from './sources/source-support.ts';
 import type { Terminals } from './terminal/terminals.ts';
 import type { ClusterView } from './cluster-panel/cluster-view.ts';
+import type { DraftAction } from '../webview/protocol.ts';
+import type { DraftSource } from './drafts/draft-source.ts';
 import type { DiffDocuments } from './window/diff-documents.ts';
 import type { Columns } from './layout/editor-columns.ts';
 import type { ObjectDocuments } from './window/object-documents.ts';
@@ -41,7 +43,7 @@ import type { Layout } from './layout/layout.ts';
 import type { AppliedFileIndex } from './window/applied-file-index.ts';
 import type { FieldWish, PickedObject, ShownStep } from '../webview/extension-api.ts';
 
-/** The files, settings and objects that the manifest worker needs for warnings. The preview is drawn from them, too. */
+/** The files, settings and objects that the manifest worker needs for warnings. A draft is drawn from them, too. */
 interface WarningInputs {
   keepCurrent(listener: () => void): Subscription;
   whenChecked(document: vscode.TextDocument): Promise<boolean>;
@@ -93,6 +95,8 @@ export interface App {
   readonly clusterIsBack: Promise<void>;
   readonly addresses: ServiceAddresses;
   readonly clusterView: ClusterView;
+  /** What the open manifests would change, as the cluster view shows it. */
+  readonly drafts: { preview(source: DraftSource): void; endPreview(): void; act(action: DraftAction): unknown };
   readonly appliedFiles: AppliedFileIndex;
   /** The object or field that the picture, the tree and the editor mark together. */
   readonly selection: {

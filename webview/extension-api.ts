@@ -11,6 +11,7 @@ import type { BoxAddress, ManifestPlace } from '../lab-cluster/pictures/inside/b
 import type { ChangedField } from '../lab-cluster/pictures/inside/what-if/change-types.ts';
 import type { Entrance } from '../lab-cluster/pictures/request/entrance-types.ts';
 import type {
+  DraftAction,
   FaultWish,
   FileOperation,
   FilmWish,
@@ -119,8 +120,6 @@ export interface ExtensionCommands {
   openYaml(wish: { readonly object: string; readonly timeUs?: number }): void;
   /** Opens the file that the object was applied from. */
   openSource(wish: SourceLine): void;
-  /** Opens a file of the preview. */
-  openFile(wish: { readonly file: string; readonly line: number }): void;
   showField(wish: FieldWish): void;
   /** Shows and marks a line, and leaves the focus and the cursor where they are. */
   showLine(line: Pick<FileLine, 'uri' | 'number'>): void;
@@ -136,8 +135,7 @@ export interface ExtensionCommands {
   applyFirst(): void;
   /** Repeats the rejected Apply. */
   applyAgain(): void;
-  applyPreview(): void;
-  closePreview(): void;
+  actOnDraft(wish: { readonly action: DraftAction }): void;
   /** Runs a command of the extension on an object. */
   enter(wish: { readonly object: string; readonly command: ObjectCommand; readonly entrance?: Entrance }): void;
   remedy(wish: { readonly remedy: Remedy }): void;

@@ -9,7 +9,8 @@ import type {
   SpanId,
 } from '../lab-cluster/index.ts';
 import type { DiagramDelta } from '../lab-cluster/pictures/diagram-delta.ts';
-import type { Diagram, Traffic } from '../lab-cluster/pictures/diagram-types.ts';
+import type { Traffic } from '../lab-cluster/pictures/diagram-types.ts';
+import type { Draft } from '../lab-cluster/pictures/draft/draft-types.ts';
 import type { Film } from '../lab-cluster/pictures/film/film-types.ts';
 import type { PartKind } from '../lab-cluster/pictures/flow-types.ts';
 import type { Cursor, LabState, ServicePort } from '../lab-cluster/host/protocol.ts';
@@ -46,17 +47,17 @@ export interface Source {
  */
 export type FaultyLines = Readonly<Record<string, number | { readonly file: string; readonly line: number }>>;
 
-/** The application as files describe it, before Apply. */
-export interface Preview {
-  /** `shop/` or `web.yaml`. */
-  readonly title: string;
-  readonly diagram: Diagram;
-  /** The names that `Problem.place` and `openFile` use. */
-  readonly files: readonly string[];
-  readonly objectCount: number;
-  /** Says what the picture leaves out, for example a file with an error. */
-  readonly notice?: string | undefined;
+/** The user has changed the draft, by typing or by opening a file. `count` grows each time. */
+export interface DraftNews {
+  readonly count: number;
+  readonly isTyped: boolean;
 }
+
+/** What the user can do with a draft. `close` ends Preview Application. */
+export type DraftAction =
+  | { readonly type: 'apply' | 'whatIf' | 'close' }
+  | { readonly type: 'fix'; readonly problem: string }
+  | { readonly type: 'open'; readonly file: string; readonly line: number };
 
 /** An Apply of the editor that has failed, in plain words. */
 export interface RejectedApply {
@@ -217,6 +218,8 @@ export interface StoredEditorState extends EmptyState {
   readonly hasPorts: boolean;
   readonly analogy: Analogy;
   readonly lesson: LessonStrip | undefined;
+  /** What the open manifests would change. */
+  readonly draft: Draft | undefined;
   readonly rejection: RejectedApply | undefined;
   readonly repaired: RepairedFault | undefined;
   readonly result: FolderResult | undefined;
@@ -232,9 +235,9 @@ export interface StoredEditorState extends EmptyState {
   readonly triedFiles: Readonly<Record<string, number>> | undefined;
 }
 
-/** The page stores the fields above, and turns these two into levels. */
+/** The page stores the fields above, and only reacts to these two. */
 export interface EditorState extends StoredEditorState {
-  readonly preview: Preview | undefined;
+  readonly draftNews: DraftNews | undefined;
   /** The window is arranged for the film of the check. */
   readonly isFilmOpen: boolean;
 }
@@ -249,6 +252,7 @@ export const firstEditorState: StoredEditorState = {
   hasPorts: true,
   analogy: 'plain',
   lesson: undefined,
+  draft: undefined,
   rejection: undefined,
   repaired: undefined,
   result: undefined,

@@ -18,7 +18,6 @@ const HIDDEN_IN = {
   verdicts: IN_BOTH,
   notices: IN_BOTH,
   box: IN_BOTH,
-  preview: IN_BOTH,
   steps: IN_BOTH,
   remedy: IN_DRILLS,
   rehearsal: IN_DRILLS,
@@ -31,6 +30,7 @@ const HIDDEN_IN = {
 
   // These tell what will happen, which is what a question asks.
   effectsOfApply: IN_BOTH,
+  draft: IN_BOTH,
   schedulerQueue: IN_QUESTIONS,
   requestAnswer: IN_QUESTIONS,
   marksInLessonFiles: IN_QUESTIONS,

@@ -14,7 +14,6 @@ import { EmptyView } from './empty-view.ts';
 import { FilmRelay } from './film-relay.ts';
 import { LabRelay } from './lab-relay.ts';
 import { PageMemory } from './page-memory.ts';
-import { PreviewSlot } from './preview-slot.ts';
 import { ResultRelay } from './result-relay.ts';
 import { RunningActions } from './running-actions.ts';
 import { shareSurroundings } from './share-surroundings.ts';
@@ -42,7 +41,6 @@ export class ClusterView implements vscode.Disposable {
   readonly shown = new ShownPlace();
   readonly actions = new RunningActions();
   readonly relay: LabRelay;
-  readonly previews: PreviewSlot;
   readonly empty: EmptyView;
   readonly results: ResultRelay;
   readonly films: FilmRelay;
@@ -50,10 +48,13 @@ export class ClusterView implements vscode.Disposable {
   readonly #lab: LabClient;
   readonly #secrecy: Secrecy;
   readonly #taskChanges = new Emitter<void>();
+  readonly #subjectChanges = new Emitter<void>();
   readonly #subscriptions: vscode.Disposable;
 
   /** Fires when the lesson page turns to another task. */
   readonly onOtherTask = this.#taskChanges.event;
+  /** Fires when a command or a lesson shows something else in the view. */
+  readonly onOtherSubject = this.#subjectChanges.event;
 
   constructor(services: Services) {
     const { extension, lab, secrecy, columns, appliedFiles } = services;
@@ -82,9 +83,7 @@ export class ClusterView implements vscode.Disposable {
       shareSurroundings(state, services),
       panel.onLoad(() => this.#greetPage()),
       panel.onLeave(() => this.#dropPage()),
-      secrecy.onHide('preview', () => this.previews.end()),
     );
-    this.previews = new PreviewSlot(panel, state);
   }
 
   get isOpen(): boolean {
@@ -101,7 +100,7 @@ export class ClusterView implements vscode.Disposable {
    * has none.
    */
   get showsLiveCard(): boolean {
-    const isCovered = this.shown.isPast || this.shown.box !== undefined || this.previews.isOpen;
+    const isCovered = this.shown.isPast || this.shown.box !== undefined;
     return this.#secrecy.shown('liveCard', this.isVisible && this.#lab.isRunning && !isCovered) ?? false;
   }
 
@@ -146,8 +145,7 @@ export class ClusterView implements vscode.Disposable {
   /** Without `strip`, no lesson runs. */
   showLesson(strip: LessonStrip | undefined): void {
     const before = this.state.current.lesson;
-    // A preview would cover the picture that teaches the next task.
-    if (strip !== undefined && strip.place !== before?.place) this.previews.end();
+    if (strip !== undefined && strip.place !== before?.place) this.#subjectChanges.fire();
     this.state.set({ lesson: strip });
     if (strip?.isPageVisible === true && strip.title !== before?.title) this.#taskChanges.fire();
   }
@@ -218,14 +216,13 @@ export class ClusterView implements vscode.Disposable {
   }
 
   #send(navigation: Navigation): void {
-    // The preview would cover what the user has asked for.
-    this.previews.end();
+    this.#subjectChanges.fire();
     this.panel.deliver(navigation);
   }
 
   #greetPage(): void {
     // Without a cluster, the page offers to start one.
-    if (this.#lab.state === null && !this.previews.isOpen) this.#lab.expectStart();
+    if (this.#lab.state === null) this.#lab.expectStart();
     this.shown.isReplaying = false;
     this.empty.start();
     this.state.sendAll();

@@ -37,7 +37,7 @@ function queriesOf(app: App): ExtensionQueries {
 }
 
 function commandsOf(app: App): Commands {
-  const { shown, previews, empty, films, memory } = app.clusterView;
+  const { shown, empty, films, memory } = app.clusterView;
   return {
     noteWindow: ({ widthPx }) => app.columns.noteWindowWidth(widthPx),
     noteSelection: (picked) => app.selection.takeFromView(picked),
@@ -49,7 +49,6 @@ function commandsOf(app: App): Commands {
 
     openYaml: ({ object, timeUs }) => openYaml(app, object, timeUs),
     openSource: async (line) => app.appliedFiles.open(line, await app.columns.forFiles()),
-    openFile: ({ file, line }) => previews.owner?.openFile(file, line),
     showField: (wish) => app.selection.showField(wish),
     showLine: ({ uri, number }) => app.selection.showLine(uri, number),
     openRejected: () => app.rejections.open(),
@@ -61,8 +60,7 @@ function commandsOf(app: App): Commands {
     startCluster: () => run('start'),
     applyFirst: () => empty.apply(),
     applyAgain: () => app.rejections.applyAgain(),
-    applyPreview: () => previews.owner?.apply(),
-    closePreview: () => previews.end(),
+    actOnDraft: ({ action }) => app.drafts.act(action),
     enter: ({ object, command, entrance }) =>
       objectCommands.has(command) && run(command, parseRef(object), ...(entrance === undefined ? [] : [entrance])),
     remedy: ({ remedy }) => run('repair', remedy),

@@ -6,7 +6,7 @@ type Field = keyof EditorState;
 
 export class SharedState {
   readonly #panel: Pick<ViewPanel, 'post'>;
-  #state: EditorState = { ...firstEditorState, preview: undefined, isFilmOpen: false };
+  #state: EditorState = { ...firstEditorState, draftNews: undefined, isFilmOpen: false };
 
   constructor(panel: Pick<ViewPanel, 'post'>) {
     this.#panel = panel;

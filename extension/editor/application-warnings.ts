@@ -1,5 +1,5 @@
 // Asks the manifest worker for the warnings about the applications in the open files, and asks again when a file, the
-// cluster or a setting changes. It does nothing until a manifest or a preview is open.
+// cluster or a setting changes. It does nothing until a manifest is open, or a draft is drawn.
 import { vscode } from '../vscode.ts';
 import type { ImageDefinition } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
@@ -32,7 +32,7 @@ export class ApplicationWarnings implements vscode.Disposable {
   #cluster: { readonly revision?: number; readonly objects: string } = { objects: '[]' };
   #hints: readonly string[] = [];
   #lastError = '';
-  /** They draw the visible preview, and check charts and overlays. */
+  /** They draw the draft, and check charts and overlays. */
   readonly #listeners = new Set<() => void>();
   readonly #follow = throttle(followMs, () => void this.#work());
   readonly #subscriptions: vscode.Disposable;

@@ -50,7 +50,7 @@ test('recognises manifests in JSON and in the language helm, and leaves the file
     for (const name of Object.keys({ ...manifests, ...foreign }))
       expect(await signsOf(user, name), name).toEqual(Array.from({ length: 3 }, () => name in manifests));
     await user.runs('previewApplication');
-    expect(user.app.clusterView.previews.isOpen).toBe(false);
+    expect(user.app.clusterView.state.current.draft?.isRequested).toBeUndefined();
   }));
 
 test('keeps a JSON manifest valid through its quick fixes, and completes no YAML there', () =>

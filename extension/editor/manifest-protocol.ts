@@ -24,7 +24,7 @@ import type {
 } from '../../lab-cluster/manifests/validation/manifest-types.ts';
 import type { ReadingChange } from '../../lab-cluster/manifests/validation/reading-change.ts';
 import type { Diagram, PicturePart } from '../../lab-cluster/pictures/diagram-types.ts';
-import type { Preview } from '../../webview/protocol.ts';
+import type { Preview } from '../../lab-cluster/pictures/draft/draft-types.ts';
 import type { ProjectFacts } from '../project/project-settings.ts';
 import type { SearchMethods, SourceMethods } from '../sources/source-protocol.ts';
 import type { ChangedField } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
@@ -73,10 +73,32 @@ export interface WarningSettings {
   readonly objects: string;
 }
 
+/** The files that a draft is drawn from. */
+export interface DraftFiles {
+  /** The files that the user has open. Of two versions of an object, that of the earlier file counts. */
+  readonly anchors: readonly string[];
+  /** `related` adds the files that the anchors are linked with, and `application` all that are applied together. */
+  readonly extent: 'alone' | 'related' | 'application';
+  /** The namespace of objects that name none. */
+  readonly namespace: string;
+}
+
+/** One manifest of a draft, as Apply would send it. */
+export interface DraftDocument {
+  readonly file: string;
+  readonly text: string;
+  /** The line of the file in which the text begins, counted from 1. */
+  readonly firstLine: number;
+}
+
 export interface PreviewAnswer {
   readonly preview: Preview;
   /** The URI for each name of a file. */
   readonly uris: Readonly<Record<string, string>>;
+  /** Absent if the objects are the result of a build. */
+  readonly documents?: readonly DraftDocument[];
+  readonly hasError?: boolean;
+  readonly hasPlaceholders?: boolean;
 }
 
 /** What "Apply" of a preview sends. */
@@ -114,17 +136,12 @@ export interface ManifestMethods extends SearchMethods, SourceMethods, RefactorM
   configureWarnings: { params: WarningSettings; result: readonly string[] };
   /** The warnings about the application in a file that has been read. Null if the worker lacks the settings. */
   warnings: { params: { readonly file: string }; result: readonly Problem[] | null };
-  /**
-   * The picture of the application that has the file `anchor`, beside the cluster's picture. Null if the worker lacks
-   * the settings.
-   */
-  preview: { params: { readonly anchor: string; readonly cluster: Diagram | undefined }; result: PreviewAnswer | null };
+  /** The picture of these files. `cluster` has the looks that are taken. Null if the worker lacks the settings. */
+  preview: { params: DraftFiles & { readonly cluster: Diagram | undefined }; result: PreviewAnswer | null };
   /** A text says why the preview cannot be applied. */
-  previewManifests: { params: { readonly anchor: string }; result: PreviewManifests | string | null };
+  previewManifests: { params: DraftFiles; result: PreviewManifests | string | null };
   /** The file and those that belong to it, or the folder of their kustomization. Empty for an unknown file. */
   applicationParts: { params: { readonly anchor: string }; result: readonly string[] };
-  /** Forgets the last valid versions of manifests. */
-  endPreview: { params: null; result: null };
   /** `source` is the file's name in messages. */
   objects: { params: { readonly text: string; readonly source: string }; result: ReadObjects };
   /** Finds the positions of the fields that a server rejected, in the text of one manifest. */

@@ -114,25 +114,19 @@ function searchHandlers({ files: diskFiles }: WorkerFiles): Pick<Handlers, keyof
 
 function previewHandlers(
   warnings: WorkspaceWarnings,
-): Pick<Handlers, 'preview' | 'previewManifests' | 'applicationParts' | 'endPreview'> {
-  let preview: WorkspacePreview | undefined;
-  const previewOf = (anchor: string): WorkspacePreview =>
-    (preview = preview?.anchor === anchor ? preview : new WorkspacePreview(anchor));
+): Pick<Handlers, 'preview' | 'previewManifests' | 'applicationParts'> {
+  const preview = new WorkspacePreview();
   return {
-    preview: ({ anchor, cluster }) => {
+    preview: ({ cluster, ...chosen }) => {
       const { state } = warnings;
-      return state === undefined ? null : previewOf(anchor).picture(state, cluster);
+      return state === undefined ? null : preview.picture(chosen, state, cluster);
     },
-    previewManifests: ({ anchor }) => {
+    previewManifests: (chosen) => {
       const { state } = warnings;
-      return state === undefined ? null : previewOf(anchor).manifests(state);
+      return state === undefined ? null : preview.manifests(chosen, state);
     },
     applicationParts: ({ anchor }) =>
       warnings.state?.files.has(anchor) === true ? applicationParts(anchor, warnings.state) : [],
-    endPreview: () => {
-      preview = undefined;
-      return null;
-    },
   };
 }
 

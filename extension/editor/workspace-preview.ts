@@ -1,4 +1,4 @@
-// Computes the preview of an application in the worker, from the files and the settings that the warnings use.
+// Computes the picture of a draft in the worker, from the files and the settings that the warnings use.
 import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import { looksIn } from '../../lab-cluster/pictures/legend/looks.ts';
 import { counted, listed } from '../../lab-cluster/base/text/phrases.ts';
@@ -14,7 +14,7 @@ import { LastValid } from '../../lab-cluster/manifests/validation/picture/last-v
 import { commonFolderOf, folderOf, foldersAbove } from '../../lab-cluster/manifests/validation/warnings/folders.ts';
 import { KUSTOMIZATION, Kustomizations } from '../../lab-cluster/manifests/validation/warnings/kustomizations.ts';
 import type { ManifestFile, PlacedDocument } from '../../lab-cluster/manifests/validation/warnings/written-document.ts';
-import type { PreviewAnswer, PreviewManifests } from './manifest-protocol.ts';
+import type { DraftDocument, DraftFiles, PreviewAnswer, PreviewManifests } from './manifest-protocol.ts';
 import { manifestsToApply } from './preview-manifests.ts';
 import { relatedFiles } from './related-files.ts';
 import type { WorkspaceState } from './workspace-warnings.ts';
@@ -34,25 +34,49 @@ interface Collected {
   readonly placeholders: readonly string[];
 }
 
-/** It lives as long as the preview is open. */
 export class WorkspacePreview {
-  /** The file that the user chose. */
-  readonly anchor: string;
   readonly #lastValid = new LastValid();
   readonly #validKustomizations = new Map<string, ManifestFile>();
   #diagram = NOTHING;
+  /** A related file stays while the user types, even if a typo cuts the link to it. `wiring` is that of the search. */
+  #related = { anchors: '', files: new Set<string>(), wiring: '' };
+  /** `warnings` is replaced whenever a file, a setting or an object of the cluster changes. */
+  #last: { readonly warnings: object; readonly chosen: string; readonly answer: PreviewAnswer } | undefined;
 
-  constructor(anchor: string) {
-    this.anchor = anchor;
+  picture(chosen: DraftFiles, state: WorkspaceState, cluster: Diagram | undefined): PreviewAnswer {
+    const asked = { warnings: state.warnings, chosen: JSON.stringify(chosen) };
+    if (this.#last?.warnings === asked.warnings && this.#last.chosen === asked.chosen) return this.#last.answer;
+    const anchors = JSON.stringify([chosen.anchors.toSorted(), chosen.extent]);
+    if (this.#related.anchors !== anchors) this.#related = { anchors, files: new Set(), wiring: '' };
+    const first = this.#draw(chosen, state, cluster);
+    const answer = this.#findRelated(chosen, state, first) ? this.#draw(chosen, state, cluster) : first;
+    this.#related.wiring = wiringText(answer, state);
+    this.#last = { ...asked, answer };
+    return answer;
   }
 
-  picture(state: WorkspaceState, cluster: Diagram | undefined): PreviewAnswer {
-    const collected = this.#collect(state);
+  /** Returns whether it has found more files. The search reads the whole folder, so it waits for a change of the links. */
+  #findRelated({ anchors, extent }: DraftFiles, state: WorkspaceState, drawn: PreviewAnswer): boolean {
+    const { files, wiring } = this.#related;
+    if (extent !== 'related' || wiring === wiringText(drawn, state)) return false;
+    const found = anchors
+      .filter((anchor) => state.files.has(anchor))
+      .flatMap((anchor) => relatedFiles(anchor, looseFiles(anchor, state.warnings), state))
+      .filter((file) => !files.has(file) && !anchors.includes(file));
+    for (const file of found) files.add(file);
+    return found.length > 0;
+  }
+
+  #draw(chosen: DraftFiles, state: WorkspaceState, cluster: Diagram | undefined): PreviewAnswer {
+    const collected = this.#collect(chosen, state);
+    const { namespace } = chosen;
     const { files, drawn, nameOf, title } = collected;
     const { objects: stored, ...settings } = state.settings;
     const looks = new Map([...looksIn(this.#diagram), ...looksIn(cluster ?? NOTHING)]);
     const isTooLarge = drawn.objects.length > MAX_DRAWN_OBJECTS;
-    this.#diagram = isTooLarge ? NOTHING : filesDiagram(drawn, { ...settings, files, nameOf, stored, cluster, looks });
+    this.#diagram = isTooLarge
+      ? NOTHING
+      : filesDiagram(drawn, { ...settings, namespace, files, nameOf, stored, cluster, looks });
     const hasManifest = ({ document: { content } }: PlacedDocument): boolean =>
       content.objects.length + content.unreadable.length > 0;
     const shown = drawn.files.filter((file) => files.get(file)?.documents().some(hasManifest));
@@ -66,12 +90,15 @@ export class WorkspacePreview {
         ...(notice && { notice }),
       },
       uris: Object.fromEntries(drawn.files.map((file) => [nameOf(file), file])),
+      ...(collected.kustomization === undefined && !isTooLarge && { documents: documentsOf(collected) }),
+      hasError: collected.halfTyped.length > 0,
+      hasPlaceholders: collected.placeholders.length > 0,
     };
   }
 
   /** What the picture shows, or the reason why it cannot be applied. */
-  manifests(state: WorkspaceState): PreviewManifests | string {
-    const collected = this.#collect(state);
+  manifests(chosen: DraftFiles, state: WorkspaceState): PreviewManifests | string {
+    const collected = this.#collect(chosen, state);
     const [error] = collected.halfTyped;
     if (error !== undefined) return `${error} has an error.`;
     if (collected.placeholders.length > 0)
@@ -81,13 +108,20 @@ export class WorkspacePreview {
     return typeof files === 'string' ? files : { ...files, title: collected.title, leftOut: collected.leftOut };
   }
 
-  #collect({ files: present, warnings, settings }: WorkspaceState): Collected {
-    const { anchor } = this;
+  #looseFiles({ anchors, extent }: DraftFiles, state: WorkspaceState): readonly string[] {
+    const [anchor = ''] = anchors;
+    if (extent === 'application') return looseFiles(anchor, state.warnings);
+    return [...[...this.#related.files].sort(), ...anchors.toReversed()];
+  }
+
+  #collect(chosen: DraftFiles, state: WorkspaceState): Collected {
+    const { files: present } = state;
+    const [anchor = ''] = chosen.anchors;
     const files = new Map(present);
     const brokenKustomizations = this.#keepValidKustomizations(files);
     const all = new Kustomizations(files);
-    const kustomization = kustomizationOf(anchor, all);
-    const loose = kustomization === undefined ? looseFiles(anchor, warnings) : [];
+    const kustomization = chosen.extent === 'application' ? kustomizationOf(anchor, all) : undefined;
+    const loose = kustomization === undefined ? this.#looseFiles(chosen, state) : [];
     const used = kustomization === undefined ? loose : all.partsOf(kustomization).files;
     const folder = commonFolderOf(kustomization === undefined ? used : [`${kustomization}/`, ...used]);
     const nameOf = (file: string): string => readable(file.slice(folder.length).replace(/^\/|^untitled:/, ''));
@@ -112,7 +146,7 @@ export class WorkspacePreview {
       kustomizations: new Kustomizations(files),
       folders,
       loose,
-      namespace: settings.namespace,
+      namespace: chosen.namespace,
     });
     const sources = new Set(drawn.objects.map(({ source }) => source));
     const isOneFile = sources.size <= 1 && kustomization === undefined;
@@ -171,6 +205,26 @@ function kustomizationOf(anchor: string, kustomizations: Kustomizations): string
   const [first, second] = kustomizations.buildsWith(anchor, 2);
   if (first !== undefined && second === undefined) return first.folder;
   return foldersAbove(anchor).find((folder) => kustomizations.partsOf(folder).files.includes(anchor)) ?? first?.folder;
+}
+
+/** It changes when an edit may have linked the drawn files with others. */
+function wiringText({ preview: { diagram, objectCount } }: PreviewAnswer, { files }: WorkspaceState): string {
+  const cards = diagram.cards.map(({ key, labels }) => [key, labels]);
+  return JSON.stringify([files.size, objectCount, cards, diagram.lines.map(({ key }) => key)]);
+}
+
+function documentsOf({ files, drawn, nameOf }: Collected): readonly DraftDocument[] {
+  const origins = new Map(
+    drawn.objects.flatMap(({ origin }) => (origin ? [[origin.placed, origin.file] as const] : [])),
+  );
+  // The documents of a file come in their order, so its lines are counted only once.
+  let last = { file: '', start: 0, line: 1 };
+  return [...origins].map(([{ start, document }, file]) => {
+    const from = last.file === file && last.start <= start ? last : { start: 0, line: 1 };
+    const between = files.get(file)?.text.slice(from.start, start) ?? '';
+    last = { file, start, line: from.line + lineAt(between, between.length) - 1 };
+    return { file: nameOf(file), text: document.text, firstLine: last.line };
+  });
 }
 
 function noticeOf({ drawn, halfTyped, leftOut, placeholders, nameOf }: Collected): string | undefined {

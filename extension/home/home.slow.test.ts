@@ -52,11 +52,12 @@ test('a manifest that is pasted on Home opens unsaved and drawn, and other text 
     expect(user.window.panels.find('kubelab.home')?.received).toContainEqual({
       pasteProblem: expect.stringContaining('doesn’t look like a Kubernetes manifest'),
     });
-    expect(user.app.clusterView.previews.isOpen).toBe(false);
+    expect(user.app.clusterView.state.current.draft?.isRequested).toBeUndefined();
     await sends(user, 'home', { type: 'paste', text });
     const { document } = user.editor;
     expect([document.uri.scheme, document.getText()]).toEqual(['untitled', text]);
-    expect(user.app.clusterView.previews.isOpen).toBe(true);
+    await user.waits(1);
+    expect(user.app.clusterView.state.current.draft?.isRequested).toBe(true);
   }));
 
 test('an exam path requires the optional task, leads through a drill to an exam task, and remembers each attempt', () =>

@@ -68,8 +68,8 @@ export class LinkVisit implements vscode.Disposable {
         );
       if (linkFolder === shown) return;
       shown = linkFolder;
-      // A preview of the earlier files would cover the cluster that comes next.
-      app.clusterView.previews.end();
+      // A preview of the earlier files doesn't belong to the cluster that comes next.
+      app.drafts.endPreview();
       Object.assign(item, WAYS_BACK[linkOf(app.activities.current)?.isCopy ? 'copy' : 'link']);
       if (linkFolder === undefined || screen().isEmbedded) item.hide();
       else item.show();

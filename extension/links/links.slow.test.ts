@@ -78,10 +78,11 @@ test('a link with only the sample file is short, holds nothing of the cluster, a
     await user.answers('Open Link').runs('openLink', address);
     expect(user.transcript).toContain('None of its files have been applied yet');
     expect(user.editor.document.getText()).toBe(sample['first-app.yaml']);
-    expect(user.app.clusterView.previews.isOpen).toBe(true);
+    await user.waits(1);
+    expect(user.app.clusterView.state.current.draft?.isRequested).toBe(true);
     expect(await user.get('/apis/apps/v1/namespaces/default/deployments')).toMatchObject({ items: [] });
     await user.runs('leaveLink');
-    expect(user.app.clusterView.previews.isOpen).toBe(false);
+    expect(user.app.clusterView.state.current.draft?.isRequested).toBeUndefined();
   });
 });
 

@@ -2,7 +2,7 @@
 import type { Source } from '../../lab-cluster/manifests/sources/source-types.ts';
 import type { Failure, Target } from './source-protocol.ts';
 
-/** The row of links below a preview has no room for more. */
+/** Explain links to at most so many files of a draft. */
 export const MAX_FILE_LINKS = 30;
 
 /** `templates/service.yaml` in a chart, `prod/kustomization.yaml` otherwise. */

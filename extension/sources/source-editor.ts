@@ -10,7 +10,7 @@ import type { ProjectRequest } from '../../lab-cluster/manifests/project/project
 import type { Source } from '../../lab-cluster/manifests/sources/source-types.ts';
 import { isFolder } from '../editor/workspace-files.ts';
 import { showInformation } from '../notifications.ts';
-import { ApplicationPreview, type Previewed } from '../cluster-panel/application-preview.ts';
+import type { DraftSource } from '../drafts/draft-source.ts';
 import type { RenderedField } from '../window/applied-sources.ts';
 import { AppliedPlaces } from './applied-places.ts';
 import { Choices } from './choices.ts';
@@ -178,8 +178,8 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
     if (isWholeFolder && (await this.#ownMember(uri)) === undefined) return this.#showFolder(uri);
     const member = await this.#memberFor(uri);
     if (member === undefined || (await this.#settle(member)) === undefined) return;
-    const { reader, lab, clusterView } = this.#app;
-    const previewed: Previewed = {
+    const { reader, lab, drafts } = this.#app;
+    const previewed: DraftSource = {
       onChange: (listener) =>
         vscode.Disposable.from(this.#open.onFileChange(listener), this.#choices.onChange(listener)),
       draw: async (cluster) => {
@@ -192,7 +192,7 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
       },
       apply: (looks) => this.#send('apply', member, { isWholeFolder, before: () => lab.call('keepLooks', { looks }) }),
     };
-    clusterView.previews.begin(new ApplicationPreview(this.#app, previewed));
+    drafts.preview(previewed);
   }
 
   dispose(): void {
@@ -284,7 +284,7 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
   async #showFolder(uri: vscode.Uri): Promise<void> {
     const request = await this.versionOf(uri);
     if (request === undefined) return;
-    const previewed: Previewed = {
+    const previewed: DraftSource = {
       onChange: (listener) => this.#open.onFileChange(listener),
       draw: createFolderDrawer(this.#app, request),
       apply: (looks) =>
@@ -292,7 +292,7 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
           this.#apply(request, { before: () => this.#app.lab.call('keepLooks', { looks }) }),
         ),
     };
-    this.#app.clusterView.previews.begin(new ApplicationPreview(this.#app, previewed));
+    this.#app.drafts.preview(previewed);
   }
 
   async #isPlainFolder(uri: vscode.Uri): Promise<boolean> {

@@ -8,7 +8,7 @@ import type { JsonMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { FieldPath } from '../../lab-cluster/manifests/validation/field-ranges.ts';
 import type { Problem } from '../../lab-cluster/manifests/validation/manifest-types.ts';
 import type { Completions, Source } from '../../lab-cluster/manifests/sources/source-types.ts';
-import type { Preview } from '../../webview/protocol.ts';
+import type { Preview } from '../../lab-cluster/pictures/draft/draft-types.ts';
 
 /** The texts that differ from the disk, by path. */
 export type Unsaved = Readonly<Record<string, string>>;

@@ -82,7 +82,7 @@ async function lastState(user: User) {
 }
 
 async function seesPicture(user: User): Promise<void> {
-  const { title, diagram, notice } = (await lastState(user)).preview ?? {};
+  const { title, diagram, notice } = (await lastState(user)).draft ?? {};
   const problems = (diagram?.problems ?? []).map(
     ({ place, title: what }) => `${what} in ${place?.file}:${place?.line}`,
   );
@@ -136,7 +136,7 @@ scenario(
     seesRendered(user, /port:/i);
     seesProblems(user, 'greeter/templates/address.yaml');
     await user.runs('applySource');
-    await sends(user, { type: 'openFile', file: 'templates/page.yaml', line: 6 });
+    await sends(user, { type: 'actOnDraft', action: { type: 'open', file: 'templates/page.yaml', line: 6 } });
     expect(user.app.lab.state).toBeNull();
   },
 );

@@ -25,7 +25,7 @@ test('the main buttons lead to the course, beside the manifest and the picture',
   await press('Next Step', 'Make a Typo', 'Show the Quick Fix');
   await page.getByRole('option', { name: 'replicas' }).first().click();
   await press('Next Step', 'Change the Number for Me');
-  await page.getByRole('button', { name: 'Apply: adds 2 pods' }).waitFor();
+  await tab.cluster.locator('.card', { hasText: 'Apply will add 2 pods to web' }).waitFor();
   await press('Apply the Change', 'Next Step', 'Look Inside a Pod');
   await tab.cluster.locator('.box-part').first().waitFor();
   await press('Next Step', 'Run kubectl get pods');

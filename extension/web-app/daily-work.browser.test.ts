@@ -37,25 +37,25 @@ test('after a lesson, an edit shows its effect, each mistake has a way on, and a
   await tab.cluster.locator('.card').getByText('Apply failed for').waitFor();
   await shoot(tab, 'rejected');
   await button(tab, 'Fix all auto-fixable problems').click();
-  await tab.cluster.locator('.card').getByText('You have edited').waitFor();
+  await tab.cluster.locator('.card', { hasText: 'will not start: no such tag' }).waitFor();
   // There was a message too, if the replay of the first Apply had not ended.
   expect(await message(tab, 'replcas').count()).toBe(0);
   expect(await tab.copyText()).toBe(edited);
 
   await tab.editor.press('ControlOrMeta+Home');
-  await tab.editor.getByRole('button', { name: /will not start: no such tag/ }).waitFor();
+  await button(tab, 'What if?').waitFor();
   const marked = tab.editor.locator('.cm-line[style*=charts-blue]');
   expect(await marked.allTextContents()).toEqual(['          image: nginx:9.99']);
   expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
   await shoot(tab, 'edited');
-  await button(tab, 'edited').click();
+  await runCommand(tab, 'Diff');
   const removed = tab.editor.locator('del', { hasText: 'image: nginx:1.27' });
   await expect
     .poll(() => removed.evaluate((line) => line.getBoundingClientRect().bottom - innerHeight))
     .toBeLessThan(0);
   await shoot(tab, 'diff');
   await tab.openFile('first-app.yaml');
-  await tab.editor.getByRole('button', { name: /will not start: no such tag/ }).click();
+  await tab.cluster.getByRole('button', { name: 'Apply', exact: true }).click();
   await marked.waitFor({ state: 'detached' });
 
   await runCommand(tab, 'Show Events');

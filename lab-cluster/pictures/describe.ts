@@ -1,6 +1,7 @@
 // The Application picture as text: what is broken, which part calls which, and what the simulation only assumes.
-import type { Card, Diagram, Line, LineTraffic, PodTile, Traffic } from './diagram-types.ts';
-import { statusWords } from './paint/card-words.ts';
+import type { Card, Diagram, Line, LineTraffic, PodTile, Problem, Traffic } from './diagram-types.ts';
+import { statusWords, tagText } from './paint/card-words.ts';
+import { changeText } from './paint/changes.ts';
 
 export interface Description {
   readonly title: string;
@@ -29,19 +30,20 @@ const presences: Readonly<Record<Card['presence'], string>> = {
   missing: 'It does not exist.',
   elsewhere: 'It is not in these files.',
 };
+const draftTexts = { added: ' Apply would add this link.', removed: ' Apply would remove this link.' };
 const order: readonly Card['role'][] = ['outside', 'route', 'workload', 'service', 'custom', 'data'];
 
 /** Problems come first, then one section for each namespace, then assumptions. */
 export function describeDiagram(diagram: Diagram, traffic: Traffic): readonly Description[] {
   const cards = new Map(diagram.cards.map((card) => [card.key, card]));
-  const broken = new Set(diagram.problems.map(({ line }) => line));
+  const broken = new Set(diagram.problems.flatMap(({ line, isPlanned }) => (isPlanned ? [] : [line])));
   const links = new Map<string, string[]>();
   for (const line of diagram.lines) {
     const [from, to] = [cards.get(line.from), cards.get(line.to)];
     const isBroken = line.isBroken === true || broken.has(line.key);
     if (from === undefined || to === undefined) continue;
     const target = `${titleOf(to)}${to.namespace === from.namespace || to.namespace === '' ? '' : ` in ${to.namespace}`}`;
-    const text = lineText(line, target, traffic[line.key], { isBroken });
+    const text = lineText(line, target, traffic[line.key], { isBroken }) + (line.draft ? draftTexts[line.draft] : '');
     if (links.get(line.from)?.push(text) === undefined) links.set(line.from, [text]);
   }
   const sections = new Map<string, Entry[]>([['', []]]);
@@ -55,17 +57,22 @@ export function describeDiagram(diagram: Diagram, traffic: Traffic): readonly De
     ];
     sections.get(card.namespace)?.push({ key: card.key, name: titleOf(card), sentences });
   }
-  const problems = diagram.problems.map(({ object, title, sentence, repair, place }) => {
+  const entryOf = ({ object, title, sentence, repair, place }: Problem): Entry => {
     // The sentence begins with a kind and a name.
     const name = sentence.split(' ', 2).join(' ');
     const see = place === undefined ? [] : [`See ${place.file}, line ${place.line}.`];
     return { key: object, name, sentences: [title, `It${sentence.slice(name.length)}`, repair, ...see] };
-  });
+  };
+  const problems = diagram.problems.filter(({ isPlanned }) => !isPlanned).map(entryOf);
   const assumed = diagram.cards.flatMap((card) =>
     card.assumed.length > 0 ? [{ key: card.key, name: titleOf(card), sentences: card.assumed }] : [],
   );
   return [
     { title: diagram.source === 'files' ? 'Likely to break' : 'Broken', entries: problems },
+    {
+      title: 'Likely to break after Apply',
+      entries: diagram.problems.filter(({ isPlanned }) => isPlanned).map(entryOf),
+    },
     ...[...sections].map(([name, entries]) => ({
       title: name === '' ? 'Cluster-scoped' : `Namespace ${name}`,
       entries,
@@ -78,21 +85,22 @@ function titleOf({ role, kind, name }: Card): string {
   return role === 'outside' ? name : `${kind} ${name}`;
 }
 
-function factsOf({ role, presence, facts, labels, workload, tags }: Card): readonly string[] {
+function factsOf({ role, presence, facts, labels, workload, tags, changes = [] }: Card): readonly string[] {
   const state = workload === undefined ? [] : [workload.count, statusWords(workload)[0] ?? ''];
-  const own = [...state, ...facts, ...tags.map(({ text }) => text)].filter((text) => text !== '');
+  const own = [...state, ...facts, ...tags.map(tagText)].filter((text) => text !== '');
   return [
     role === 'outside' ? '' : presences[presence],
     own.length === 0 ? '' : `${own.join(', ')}.`,
     labels.length === 0 ? '' : `${role === 'service' ? 'Selector' : 'Labels'}: ${labels.join(', ')}.`,
     presence === 'exists' ? podsText(workload?.pods ?? [], workload?.podCount ?? 0) : '',
+    ...changes.map((change) => `${changeText(change)}.`),
   ].filter((text) => text !== '');
 }
 
 function podsText(pods: readonly PodTile[], podCount: number): string {
   const counts = new Map<string, number>();
-  for (const { state, isOld } of pods) {
-    const words = `${state}${isOld ? ' (old version)' : ''}`;
+  for (const { state, isOld, isRemoved } of pods) {
+    const words = `${state}${isOld ? ' (old version)' : ''}${isRemoved ? ' (Apply would remove it)' : ''}`;
     counts.set(words, (counts.get(words) ?? 0) + 1);
   }
   const parts = [...counts].map(([words, count]) => `${count} ${words}`);

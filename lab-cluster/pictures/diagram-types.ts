@@ -3,7 +3,7 @@
 import type { LiveState } from './legend/states.ts';
 
 export interface Diagram {
-  /** `files`: a preview. Its cards may include objects that the cluster already has. */
+  /** `files`: it may include the stored objects that the files concern. A draft over a cluster has `cluster`. */
   readonly source: 'cluster' | 'files';
   readonly cards: readonly Card[];
   readonly lines: readonly Line[];
@@ -60,6 +60,14 @@ export interface Card {
   readonly standsFor?: readonly string[] | undefined;
   /** Its object has a card only while it has a problem. */
   readonly isForProblem?: true | undefined;
+  /** In a draft: the values that Apply would change. */
+  readonly changes?: readonly ValueChange[] | undefined;
+}
+
+export interface ValueChange {
+  readonly field: 'replicas' | 'image' | 'selector' | 'labels' | 'type' | 'facts';
+  readonly from: string;
+  readonly to: string;
 }
 
 /**
@@ -106,6 +114,8 @@ export interface PodTile {
   readonly isOld: boolean;
   /** `new, 1.5`, `starting`, `CrashLoopBackOff`, or empty. */
   readonly note: string;
+  /** In a draft: Apply would remove it. */
+  readonly isRemoved?: true | undefined;
 }
 
 /** `planned`: it is only in files. */
@@ -119,6 +129,8 @@ export interface Tag {
   readonly text: string;
   /** Of a policy that nothing enforces: the text that it would have otherwise. */
   readonly intended?: string | undefined;
+  /** In a draft: what Apply would do to it. */
+  readonly draft?: 'added' | 'changed' | undefined;
 }
 
 export interface Line {
@@ -139,6 +151,8 @@ export interface Line {
   readonly isGuess?: true | undefined;
   /** Of a `selects` line: the keys of the pods that are endpoints. */
   readonly endpoints?: readonly string[] | undefined;
+  /** In a draft: what Apply would do to it. */
+  readonly draft?: 'added' | 'removed' | undefined;
 }
 
 /**
@@ -174,6 +188,8 @@ export interface Problem {
    * meant to stop.
    */
   readonly isUncounted?: true;
+  /** In a draft: it would only begin with Apply. */
+  readonly isPlanned?: true;
   /** The code that knows the files sets it. */
   readonly place?: Place | undefined;
 }

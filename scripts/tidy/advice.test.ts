@@ -47,10 +47,10 @@ const MAKERS = /^(safe|inCluster|harmful|lastResort|continued|remedy|releaseAdvi
 const CAPTIONS = /^(labels?|title|action|summary|help|name)$/;
 const DELETES_DATA = /\bdelete (?:the |this |its )?(?:claim|pvc|PersistentVolume|namespace)/i;
 
-/** An imperative begins a sentence, or follows a condition or another imperative. */
+/** An imperative begins a sentence, or follows a condition or another imperative. In “Apply would”, Apply is a noun. */
 function imperative(verbs: string): RegExp {
   return new RegExp(
-    `(?:^|['"\`]|\\. )(?:${verbs}) |(?:\\b(?:To|If) [^,.\\n]+,|, or|, so| and then) (?:${verbs.toLowerCase()}) `,
+    `(?:^|['"\`]|\\. )(?:${verbs}) (?!would )|(?:\\b(?:To|If) [^,.\\n]+,|, or|, so| and then) (?:${verbs.toLowerCase()}) `,
   );
 }
 

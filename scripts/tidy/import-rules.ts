@@ -436,7 +436,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   // The development page applies files as the editor does.
   'webview/dev/apply-file.ts': {
     ours: lab(...clientSide),
-    types: [...lab('index.ts'), 'webview/protocol.ts'],
+    types: lab('index.ts', 'pictures'),
     packages: ['yaml'],
   },
   'webview/dev/apply-folder.ts': { ours: lab(...clientSide, 'host/project'), types: ['webview/dev'], packages: [] },

@@ -10,6 +10,7 @@ import type { Part, Scene } from '../../lab-cluster/pictures/paint/scene.ts';
 import { reducedMotion, ViewElement } from '../elements/view-element.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { withToggled, zoomed } from '../store/drawing-choices.ts';
+import { plannedProblems } from '../store/draft-diagram.ts';
 import { nameOf } from '../store/format.ts';
 import { keepEqual, memo } from '../store/memo.ts';
 import { shownReport } from '../store/shown-result.ts';
@@ -26,7 +27,6 @@ import { PartLayer } from './part-layer.ts';
 import { emptyPicture, textView } from './picture-texts.ts';
 import { type PictureTools, toolsHeight } from './picture-tools.ts';
 import styles from './application-element.css' with { type: 'text' };
-import { isOpen } from '../store/levels.ts';
 
 /** From this height on, the room for the foot stays free, so that no card moves when the foot appears. */
 const footRoomFrom = 360;
@@ -84,7 +84,7 @@ export class ApplicationElement extends ViewElement {
       hidden.namespaces.some((row) => row.name === name && row.isFolded),
     );
     // The diagram of another instant is on its way.
-    const isStale = !isOpen(state, 'preview') && state.application?.isPast !== (state.cursor.at === 'past');
+    const isStale = (state.application?.isPast ?? false) !== (state.cursor.at === 'past');
     const picture = html`<svg class="kl-picture" role="application" aria-label="Application picture" aria-description=${keyHelp} width=${Math.floor(view.width * scale)}
       height=${Math.floor(view.height * scale)} viewBox="0 0 ${view.width} ${view.height}" preserveAspectRatio="xMinYMin slice"></svg>`;
     const tools = html`<kl-picture-tools .conductor=${conductor} .choices=${state.drawing} .hiddenParts=${hidden} .level=${scene.layout.level}
@@ -99,11 +99,10 @@ export class ApplicationElement extends ViewElement {
 
   #paperClasses({ scene }: Drawing): string {
     const { state } = this;
-    const pattern = isOpen(state, 'preview') ? 'kl-squared' : 'kl-dotted';
     const isTimeStopped = state.lab?.paused === true || isPast(state);
     const isCrowded = scene.layout.cards.length > maxMovingCards;
     const isStill = isTimeStopped || isCrowded || reducedMotion();
-    return isStill ? `${pattern} kl-still` : pattern;
+    return isStill ? 'kl-dotted kl-still' : 'kl-dotted';
   }
 
   protected override updated(): void {
@@ -170,10 +169,12 @@ export class ApplicationElement extends ViewElement {
   }
 
   #show(note: string): void {
+    const planned = plannedProblems(this.state).findIndex(({ key }) => key === note);
+    if (planned >= 0) return this.conductor.showDraft(planned);
     const index = this.#drawing?.troubles.findIndex((trouble) => trouble.note === note) ?? -1;
     // The answer lists only the problems of the live cluster.
     if (index >= 0 && !isPast(this.state) && shownReport(this.state) === undefined)
-      return this.conductor.showProblem(index);
+      return this.conductor.showLiveProblem(index);
     const problem = this.#drawing?.scene.diagram.problems.find(({ key }) => key === note);
     if (problem !== undefined) this.conductor.selectObject(problem.object);
   }

@@ -1,16 +1,13 @@
-// Tests the Application tab as a user meets it: its answer, its picture, its tools and keys, and the preview.
+// Tests the Application tab as a user meets it: its answer, its picture, its tools and its keys.
 import { describe, expect, test } from 'vitest';
-import { previewOf } from '../../lab-cluster/manifests/application/diagram/testing.ts';
 import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Scene } from '../dev/scene.ts';
-import { empty } from '../dev/written.ts';
-import type { ToView } from '../protocol.ts';
 import { currentProblem, troublesOf } from '../store/current-problem.ts';
 import { selectedName } from '../store/subject.ts';
 import { button, click, enter, find, fire, focused, pass, press, texts, values } from '../testing/browser.ts';
 import { openView, type View } from '../testing/open-view.ts';
 import { loop } from '../testing/pictures.ts';
-import { brokenShop, callsToDb, DB, rowOf, shop, shopScene, shopYaml } from '../testing/shop.ts';
+import { brokenShop, callsToDb, DB, rowOf, shop, shopScene } from '../testing/shop.ts';
 
 async function open(scene: Scene, width = 1400): Promise<View> {
   const view = await openView(scene, { tab: 'application', width });
@@ -267,88 +264,5 @@ describe('the picture', () => {
     await pass();
     const [svg = ''] = view.sent().map((message) => (message.type === 'savePicture' ? message.pictures[0]?.svg : ''));
     expect(['mailer', 'web'].map((name) => svg.includes(`>${name}<`))).toEqual([true, false]);
-  });
-});
-
-describe('a preview', () => {
-  const preview = (selector: string) => ({
-    title: 'shop/',
-    files: ['db.yaml'],
-    objectCount: 4,
-    diagram: placed(previewOf(shopYaml(selector))),
-  });
-
-  async function openPreview(scene: Scene): Promise<View> {
-    const view = await open(scene);
-    await view.editorState({ preview: preview('bd') });
-    return view;
-  }
-
-  test('leads to the live Application picture when it is applied, whichever tab was open', async () => {
-    const view = await open(shopScene(shop));
-    await click(button('Architecture'));
-    await view.editorState({ preview: preview('db') });
-    await click(button('Apply 4 objects'));
-    await view.editorState({ preview: undefined });
-    expect(texts('[role=tab][aria-selected=true]')).toEqual(['Application']);
-  });
-
-  test('needs no cluster, follows the files, and stays while a cluster starts', async () => {
-    const view = await openPreview(empty);
-    const answers = [answer()];
-    await openProblem();
-    for (const target of [button('db.yaml', '.file-links'), button('Apply 4 objects')]) await click(target);
-    expect(view.sent()).toEqual([
-      { type: 'openFile', file: 'db.yaml', line: 9 },
-      { type: 'openFile', file: 'db.yaml', line: 1 },
-      { type: 'applyPreview' },
-    ]);
-    await view.lab({ phase: 'starting' });
-    await view.editorState({ preview: preview('db') });
-    answers.push(answer());
-    await click(card('deployments/shop/web'));
-    expect([...answers, answer()]).toEqual([
-      'Service db will have no endpoints: no pod has the label app=bd, but there is app=db.',
-      'shop/ describes 4 objects, and no link between them looks broken. Nothing is applied yet.',
-      'Deployment web is not applied yet: 1 replica.',
-    ]);
-  });
-
-  test('tells a problem that the user has just typed, wherever the cursor is', async () => {
-    const view = await open(empty);
-    const after = async (message: ToView) => (await view.receive(message), answer()?.split(':')[0]);
-    await view.editorState({ preview: preview('db') });
-    expect([
-      await after({ type: 'highlight', object: 'deployments/shop/db' }),
-      await after({ type: 'editorState', patch: { preview: preview('bd') } }),
-      await after({ type: 'highlight', object: 'deployments/shop/web' }),
-      await after({ type: 'editorState', patch: { preview: preview('bd') } }),
-      await after({ type: 'highlight', object: DB }),
-    ]).toEqual([
-      'Deployment db is not applied yet',
-      'Service db will have no endpoints',
-      'Deployment web is not applied yet',
-      'Deployment web is not applied yet',
-      'Service db will have no endpoints',
-    ]);
-  });
-
-  test('claims nothing about files that are too large to check', async () => {
-    const view = await open(empty);
-    const notice = 'These files have 2500 objects.';
-    await view.editorState({ preview: { ...preview('db'), diagram: previewOf(''), objectCount: 2500, notice } });
-    expect(answer()).toBe(notice);
-  });
-
-  test('tells the extension when the user leaves it, but not when the extension ends it', async () => {
-    const view = await openPreview(shopScene(shop));
-    await view.editorState({ preview: undefined });
-    expect(view.sent()).toEqual([]);
-    await view.editorState({ preview: preview('db') });
-    await click(button('Back'));
-    expect([view.sent(), texts('[role=tab][aria-selected=true]')]).toEqual([
-      [{ type: 'closePreview' }],
-      ['Application'],
-    ]);
   });
 });

@@ -26,12 +26,15 @@ export class Arranger {
   #version = 0;
   /** When objects last arrived, and the layout before the first of them. */
   #arrival: { readonly before: Arrangement | undefined; readonly atMs: number } | undefined;
+  /** The layout before a draft last brought new cards. */
+  #beforeDraft: Arrangement | undefined;
 
   /** The next layout is a fresh one. */
   forget(): void {
     this.#live = undefined;
     this.#past = undefined;
     this.#arrival = undefined;
+    this.#beforeDraft = undefined;
   }
 
   arrange(diagram: Diagram, wish: LayoutWish, { isPast }: { readonly isPast: boolean }): Arrangement {
@@ -46,12 +49,24 @@ export class Arranger {
   /** The objects of a file arrive one by one. They are placed together, as if all had come at once. */
   #base(diagram: Diagram): Arrangement | undefined {
     const known = new Set(this.#live?.diagram.cards.filter(isApplied).map(({ key }) => key));
-    if (diagram.cards.every((card) => !isApplied(card) || known.has(card.key))) return this.#live;
+    if (diagram.cards.every((card) => !isApplied(card) || known.has(card.key))) return this.#draftBase(diagram);
     const nowMs = performance.now();
     const before =
       this.#arrival !== undefined && nowMs - this.#arrival.atMs < arrivalMs ? this.#arrival.before : this.#live;
+    this.#beforeDraft = undefined;
     this.#arrival = { before, atMs: nowMs };
     return before;
+  }
+
+  /** While the user types a name, each letter replaces a card. Each of these takes the place of the first one. */
+  #draftBase({ cards }: Diagram): Arrangement | undefined {
+    const [last, next] = [this.#live?.diagram.cards ?? [], cards].map(
+      (all) => new Set(all.filter(({ presence }) => presence !== 'exists').map(({ key }) => key)),
+    ) as [Set<string>, Set<string>];
+    if ([...next].every((key) => last.has(key))) return this.#live;
+    const isRenamed = [...last].some((key) => !next.has(key));
+    if (!isRenamed || this.#beforeDraft === undefined) this.#beforeDraft = this.#live;
+    return this.#beforeDraft;
   }
 
   #after(last: Arrangement | undefined, diagram: Diagram, wish: LayoutWish): Arrangement {

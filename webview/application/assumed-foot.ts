@@ -5,17 +5,16 @@ import type { Card } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Layout } from '../../lab-cluster/pictures/layout-types.ts';
 import { assumedWords, FOOT_HEIGHT } from '../../lab-cluster/pictures/legend/assumed-foot.ts';
 import { stateMarkSvg } from '../../lab-cluster/pictures/legend/state-marks.ts';
-import { shownApplication } from '../store/application.ts';
+import { drawnDiagram } from '../store/draft.ts';
 import { foldedNamespaces } from '../store/drawing-choices.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import styles from './assumed-foot.css' with { type: 'text' };
-import { previewOf } from '../store/levels.ts';
 
 /** The cards of open namespaces that carry the mark. A Service shares the mark of its workload. */
 export function assumedCards(state: ViewState): readonly Card[] {
-  const diagram = previewOf(state)?.diagram ?? shownApplication(state)?.diagram;
+  const diagram = drawnDiagram(state);
   if (diagram === undefined) return [];
   const folded = new Set(foldedNamespaces(diagram, state.drawing.toggled));
   const marked = diagram.cards.filter(({ assumed, namespace }) => assumed.length > 0 && !folded.has(namespace));

@@ -1,10 +1,10 @@
 // What the menu of an object offers only in a picture.
-import { cardOf, shownApplication } from '../store/application.ts';
+import { cardOf } from '../store/application.ts';
 import type { Conductor } from '../store/conductor.ts';
+import { drawnDiagram, isOnlyInDraft } from '../store/draft.ts';
 import { nameOf } from '../store/format.ts';
 import type { ObjectChoice } from '../store/user-actions.ts';
-import type { ViewData } from '../store/view-data.ts';
-import { isOpen, previewOf } from '../store/levels.ts';
+import type { ViewState } from '../store/view-state.ts';
 
 export interface CardChoices {
   readonly own: readonly ObjectChoice[];
@@ -12,11 +12,11 @@ export interface CardChoices {
   readonly isStored: boolean;
 }
 
-export function cardChoices(view: ViewData, object: string, conductor: Conductor): CardChoices {
-  const diagram = previewOf(view)?.diagram ?? shownApplication(view)?.diagram;
+export function cardChoices(view: ViewState, object: string, conductor: Conductor): CardChoices {
+  const diagram = drawnDiagram(view);
   const card = diagram === undefined ? undefined : cardOf(diagram, object);
   const copy = { label: 'Copy name', act: () => conductor.copy(nameOf(object)) };
-  if (card === undefined) return { own: [copy], isStored: !isOpen(view, 'preview') };
+  if (card === undefined) return { own: [copy], isStored: true };
   if (card.role === 'outside') return { own: [], isStored: false };
   const focus =
     view.drawing.focus === card.key
@@ -24,6 +24,6 @@ export function cardChoices(view: ViewData, object: string, conductor: Conductor
       : { label: `Focus on ${card.name}`, act: () => conductor.setDrawing({ focus: card.key }) };
   return {
     own: card.role === 'workload' ? [focus, copy] : [copy],
-    isStored: !isOpen(view, 'preview') && card.presence === 'exists',
+    isStored: !isOnlyInDraft(view, object) && card.presence === 'exists',
   };
 }

@@ -1,11 +1,12 @@
 // Turns the state of the view into the parts of the Application picture. It repeats no step whose inputs are the same.
-import type { Diagram, Traffic } from '../../lab-cluster/pictures/diagram-types.ts';
+import type { Diagram, Problem, Traffic } from '../../lab-cluster/pictures/diagram-types.ts';
 import { boundsOf } from '../../lab-cluster/pictures/layout/boxes.ts';
 import type { Box, Measure } from '../../lab-cluster/pictures/layout-types.ts';
 import { paint } from '../../lab-cluster/pictures/paint/paint.ts';
 import type { Part, Scene } from '../../lab-cluster/pictures/paint/scene.ts';
 import { cardOf, shownApplication } from '../store/application.ts';
 import { currentProblem, type Trouble, troublesOf } from '../store/current-problem.ts';
+import { draftSubjectOf, drawnDiagram } from '../store/draft.ts';
 import { foldedNamespaces } from '../store/drawing-choices.ts';
 import { keepEqual, memo } from '../store/memo.ts';
 import { shownPart } from '../store/secrecy.ts';
@@ -17,7 +18,7 @@ import type { Drawing } from './drawing.ts';
 import { hiddenOf } from './hidden.ts';
 import { litFieldsOf } from './lit-line.ts';
 import { Overview } from './overview.ts';
-import { previewOf } from '../store/levels.ts';
+import { partsOf } from '../subjects/draft.ts';
 
 const margin = 12;
 const drawers = new WeakMap<object, Drawer>();
@@ -46,24 +47,24 @@ class Drawer {
   /** Undefined until the diagram has arrived. */
   draw(state: ViewState, size: Pick<Box, 'width' | 'height'>, measure: Measure): Drawing | undefined {
     const { drawing: choices, subject } = state;
-    const preview = previewOf(state);
     const application = shownApplication(state);
-    const diagram = preview?.diagram ?? application?.diagram;
+    const diagram = drawnDiagram(state);
     if (diagram === undefined) return undefined;
     const report = shownReport(state);
     if (report !== undefined)
       return this.#overview.draw(diagram, { ...size, measure }, report === 'known' ? state.known : undefined);
-    const source = JSON.stringify([preview?.title, choices.toggled, state.endedClusters]);
+    const source = JSON.stringify([choices.toggled, state.endedClusters]);
     if (source !== this.#source) this.forget();
     this.#source = source;
     const focus = diagram.cards.some(({ key }) => key === choices.focus) ? choices.focus : undefined;
     const wish = { ...size, level: choices.level, folded: foldedNamespaces(diagram, choices.toggled), focus, measure };
     const arrangement = this.#arranger.arrange(diagram, wish, { isPast: application?.isPast === true });
     const troubles = this.#keepTroubles(troublesOf(state, diagram));
-    const current = troubles[currentProblem(state, troubles)];
-    const selected =
-      subject.kind === 'preview' ? subject.selected : selectedName(state) || objectOfStep(state, diagram);
-    const outlined = selected || (subject.kind === 'cluster-now' ? state.underCursor : '');
+    const draft = draftSubjectOf(state);
+    const current = draft ? troubleOf(partsOf(draft, state).problem) : troubles[currentProblem(state, troubles)];
+    const selected = draft?.selected ?? (selectedName(state) || objectOfStep(state, diagram));
+    // An outline would hide the dashes of a draft.
+    const outlined = selected || (subject.kind === 'cluster-now' && !draft ? state.underCursor : '');
     const lit = this.#lit(shownPart(state, 'explanations', subject.kind === 'line' ? subject.line : undefined));
     const marks = [outlined, current?.note, choices.filter.trim(), lit] as const;
     const picture = this.#painted(arrangement, application?.traffic, choices.zoom, ...marks);
@@ -79,6 +80,10 @@ class Drawer {
       },
     };
   }
+}
+
+function troubleOf(problem: Problem | undefined): Trouble | undefined {
+  return problem && { note: problem.key, card: problem.card, object: problem.object, namespace: problem.namespace };
 }
 
 /** A step of a replay outlines the first object in the picture that it touched. */

@@ -21,6 +21,12 @@ const clockMeanings: Readonly<Record<ClockKind, string>> = {
   replay: 'Something that happened, and how long ago.',
   copy: 'An experiment. Your cluster is untouched.',
 };
+const draftMarks = [
+  ['a dashed outline', 'Apply would create this object or pod.'],
+  ['3 → 5', 'Apply would change this value.'],
+  ['a dashed, grey pod', 'Apply would remove it.'],
+  ['a dashed cross', 'Apply would break this link. A solid cross means that it’s broken now.'],
+] as const;
 const nameUses = ['whenever it fits', 'next, the hash goes', 'last, and only inside its workload'];
 
 /** It fills its parent, and scrolls. */
@@ -49,6 +55,7 @@ function legendPage(chipOf: (kind: ClockKind) => unknown): TemplateResult {
     <div>
       ${section('Kinds', 'one shape at every size', kinds())}
       ${section('The clock', 'always in the header', pairs(clocks))}
+      ${section('Your edits', 'not applied yet', pairs(draftMarks))}
       ${section('Calls', 'in the colour of the caller', pairs(lines))}
     </div>
   </div></div>`;

@@ -7,7 +7,6 @@ import { isPast, type ViewData } from '../store/view-data.ts';
 import { addStyles } from '../theme/styles.ts';
 import { button } from '../theme/toolkit.ts';
 import styles from './picture-texts.css' with { type: 'text' };
-import { isOpen } from '../store/levels.ts';
 
 export function emptyPicture(
   view: ViewData,
@@ -17,7 +16,7 @@ export function emptyPicture(
   const box = (title: string, text: string, actions: unknown = nothing) =>
     html`<div class="no-application"><b>${title}</b><p class="muted">${text}</p>${actions}</div>`;
   if (isFolded) return box('All namespaces are collapsed', 'Expand one in the menu at the top left.');
-  if (isOpen(view, 'preview'))
+  if (view.draft !== undefined && !isPast(view))
     return box('Nothing to draw yet', 'Workloads, Services and routes appear here as you type.');
   if (isPast(view))
     return box('No application at this time', 'Its objects did not exist yet. The next steps may create them.');

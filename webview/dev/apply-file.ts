@@ -6,8 +6,8 @@ import { objectOfManifest } from '../../lab-cluster/manifests/application/manife
 import { applyManifests, flattenLists } from '../../lab-cluster/clients/kubectl/apply.ts';
 import { apiForAction, type KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { RestMapper } from '../../lab-cluster/clients/kubectl/resources.ts';
+import type { Draft } from '../../lab-cluster/pictures/draft/draft-types.ts';
 import type { ApiRequest, ApiResponse } from '../../lab-cluster/index.ts';
-import type { Preview } from '../protocol.ts';
 
 interface Cluster {
   request(request: ApiRequest): Promise<ApiResponse>;
@@ -39,9 +39,10 @@ export async function applyFile(cluster: Cluster, name: string): Promise<void> {
   }
 }
 
-export async function previewOf(name: string): Promise<Preview> {
+export async function previewOf(name: string): Promise<Draft> {
   const objects = (await manifestsOf(name)).flatMap((manifest) => objectOfManifest(manifest, undefined) ?? []);
   return {
+    isRequested: true,
     title: name,
     files: [name],
     objectCount: objects.length,

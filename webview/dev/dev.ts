@@ -79,7 +79,7 @@ await show(view, live, {
 });
 const preview = hash.get('preview');
 if (preview !== null) {
-  editor.send({ type: 'editorState', patch: { preview: await (await import('./apply-file.ts')).previewOf(preview) } });
+  editor.send({ type: 'editorState', patch: { draft: await (await import('./apply-file.ts')).previewOf(preview) } });
 }
 if (state === 'workloads') {
   runWorkloads(editor);

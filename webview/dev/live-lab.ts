@@ -216,7 +216,7 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
       case 'preview':
         lab.send({
           type: 'editorState',
-          patch: { preview: argument === '' ? undefined : await (await import('./apply-file.ts')).previewOf(argument) },
+          patch: { draft: argument === '' ? undefined : await (await import('./apply-file.ts')).previewOf(argument) },
         });
         break;
       case 'shell':

@@ -102,7 +102,7 @@ async function shoot(page, { name, tab = 'application', step = 0, focus = '' }, 
   await page.evaluate(
     (wish) => {
       const { conductor, store } = globalThis.view;
-      if (store.state.subject.kind === 'preview') return;
+      if (store.state.draft !== undefined) return;
       if (wish.step === 0) globalThis.live.send({ type: 'showLive' });
       conductor.chooseTab(wish.tab);
       conductor.setDrawing({ focus: wish.focus });

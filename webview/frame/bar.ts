@@ -30,8 +30,6 @@ export class Bar extends ViewElement {
 
   protected override render() {
     const { clock, track, transport } = this.screen;
-    if (track.kind === 'files')
-      return html`<div class="time-bar files" role="group" aria-label="Files">${this.#files(track)}</div>`;
     const isNarrow = this.width < narrowBelow;
     const left = isNarrow ? narrowPadding : buttonsWidth.start;
     const right = track.kind === 'acts' ? buttonsWidth.time : buttonsWidth.end;
@@ -68,15 +66,6 @@ export class Bar extends ViewElement {
     const isNow = clock.kind === 'now';
     return html`<button class="bar-button filled to-now" aria-disabled=${isNow || transport === undefined} title="Return to the present (End)"
       @click=${isNow ? undefined : transport?.toNow}>${icon('to-end', 'size-14')}To now</button>`;
-  }
-
-  #files({ files, notice }: Extract<Track, { readonly kind: 'files' }>) {
-    if (notice !== undefined)
-      return html`${icon('warning', 'bad')}<span class="ellipsis" title=${notice} role="status">${notice}</span>`;
-    const links = files.map(
-      (file) => html`<button class="link" @click=${() => this.conductor.openFile(file, 1)}>${file}</button>`,
-    );
-    return html`<span class="muted">Drawn from</span><span class="file-links">${links}</span><span class="muted while-typing">Updates as you type</span>`;
   }
 }
 

@@ -12,8 +12,9 @@ type Lab = LabState | null | undefined;
 
 export function clockChip(clock: Clock, lab: Lab): TemplateResult {
   const [name, detail] = clockWords(clock, lab);
+  const edits = clock.kind === 'now' && clock.hasEdits ? html` <span class="edits">+ your edits</span>` : nothing;
   return html`<span class="clock-chip ${clock.kind}" title=${lab === undefined ? nothing : tooltipOf(clock, lab)}>${signOf(clock, lab)}
-    <span>${name}<span class="number">${detail === undefined ? '' : ` · ${detail}`}</span></span></span>`;
+    <span>${name}<span class="number">${detail === undefined ? '' : ` · ${detail}`}</span>${edits}</span></span>`;
 }
 
 export function clockWords(clock: Clock, lab: Lab): readonly [name: string, detail?: string] {
@@ -63,6 +64,7 @@ function tooltipOf(clock: Clock, lab: Lab): string {
   if (isRepeated(clock, lab))
     return 'This version of kubelab repeated the saved commands, so times and events may differ from the original.';
   if (clock.kind === 'replay') return `This is the cluster at ${minutes(lab.timeUs - clock.agoUs)} on its own clock.`;
+  if (clock.hasEdits) return 'The picture shows the cluster now. Dashed parts and blue values are not applied yet.';
   const version = lab.kubernetes === undefined ? '' : ` ${lab.kubernetes.detail}`;
   return `The cluster's clock is at ${minutes(lab.timeUs)}, and etcd at revision ${count(lab.revision)}.${version}`;
 }

@@ -1,6 +1,7 @@
 // The items that the ⋯ menu has in every picture.
 import type { MenuItem } from '../menus/menu-list.ts';
 import type { Conductor } from '../store/conductor.ts';
+import { showsDraft } from '../store/draft.ts';
 import { bookmarksOf, isPast } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { speeds, speedText } from './speeds.ts';
@@ -20,8 +21,7 @@ export function commonItems(
   };
   const save = { label: 'Save picture…', act: act.savePicture };
   if (isOpen(view, 'film')) return [legend, text];
-  if (isOpen(view, 'preview')) return [legend, text, save];
-  if (view.lab?.phase !== 'running') return [legend];
+  if (view.lab?.phase !== 'running') return showsDraft(view) ? [legend, text, save] : [legend];
   const speed = {
     label: 'Speed…',
     keys: speedText(view.lab.speed),

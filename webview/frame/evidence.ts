@@ -101,7 +101,7 @@ function row(
   const amount = count === undefined ? nothing : html`<b>${count}</b> `;
   return html`<div class="evidence-row ${title === '' ? 'untitled' : ''}" data-rank=${rank}>
     <dt>${markSign(mark)}${shortNamesIn(title) || html`<span class="screen-reader">Note</span>`}</dt>
-    <dd>${clock}${clock && value.length > 0 ? ' · ' : ''}${amount}${phrase(value)}${withLinks(linked, accept)}${marked}</dd></div>`;
+    <dd>${clock}${clock && value.length > 0 ? ' · ' : ''}${amount}${phrase(value)}${marked}${withLinks(linked, accept)}</dd></div>`;
 }
 
 function withLinks(pieces: Linked, accept: Surroundings['accept']): unknown {

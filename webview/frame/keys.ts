@@ -2,7 +2,7 @@
 import type { Conductor } from '../store/conductor.ts';
 import type { ViewState } from '../store/view-state.ts';
 import type { Screen } from './screen.ts';
-import { isOpen } from '../store/levels.ts';
+import { showsDraft } from '../store/draft.ts';
 
 type Shown = Pick<Screen, 'trail' | 'story' | 'explanation' | 'transport'>;
 type Shortcuts = Readonly<Record<string, (() => void) | undefined>>;
@@ -34,7 +34,7 @@ function isTyping(target: EventTarget | null): boolean {
 }
 
 function shortcutsOfFrame(screen: Shown, view: ViewState, conductor: Conductor): Shortcuts {
-  const hasPicture = screen.transport !== undefined || isOpen(view, 'preview');
+  const hasPicture = screen.transport !== undefined || showsDraft(view);
   return {
     escape: escapeOf(screen, view, conductor),
     w: screen.explanation && conductor.toggleExplain,

@@ -31,11 +31,12 @@ export interface Crumb {
 }
 
 export type Clock =
-  | { readonly kind: 'now' }
+  /** `hasEdits`: the picture also shows a draft. */
+  | { readonly kind: 'now'; readonly hasEdits?: true }
   /** `of` names a run that has a clock of its own. */
   | { readonly kind: 'replay'; readonly agoUs: number; readonly of?: 'the check' }
   | { readonly kind: 'copy' }
-  /** A preview is drawn from files, so it has no time. */
+  /** A draft without a cluster has no time. */
   | { readonly kind: 'files' };
 
 export interface ExplainContent {
@@ -51,7 +52,6 @@ export type Track =
   | TimeTrack
   /** A film draws its acts itself. `time` takes the place of To now. */
   | { readonly kind: 'acts'; readonly acts: unknown; readonly time: string }
-  | { readonly kind: 'files'; readonly files: readonly string[]; readonly notice: string | undefined }
   | { readonly kind: 'empty' };
 
 /** A stretch of time on the scale of the picture's lanes. */

@@ -4,6 +4,7 @@ import { html, nothing } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { ViewElement } from '../elements/view-element.ts';
 import type { Conductor } from '../store/conductor.ts';
+import { isOnlyInDraft } from '../store/draft.ts';
 import { nameOf } from '../store/format.ts';
 import { boxFor } from '../store/opened-box.ts';
 import { boxOfCard, selectedName } from '../store/subject.ts';
@@ -49,7 +50,11 @@ export class OpenButton extends ViewElement {
   }
 
   get #name(): string {
-    return [this.pointed, this.focused, selectedName(this.view)].find(showsButton) ?? '';
+    return (
+      [this.pointed, this.focused, selectedName(this.view)].find(
+        (name) => showsButton(name) && !isOnlyInDraft(this.view, name),
+      ) ?? ''
+    );
   }
 
   protected override render() {
@@ -88,7 +93,8 @@ export class OpenButton extends ViewElement {
   readonly #open = (): void => {
     const name = this.#name || this.focused || selectedName(this.view);
     const address = boxFor(name) ?? boxOfCard(this.view);
-    if (address !== undefined) this.conductor.boxes.open(address, partNamed(name)?.getBoundingClientRect());
+    if (address !== undefined && !isOnlyInDraft(this.view, name))
+      this.conductor.boxes.open(address, partNamed(name)?.getBoundingClientRect());
   };
 }
 

@@ -8,7 +8,7 @@ import { knownBody, knownStory } from './known-card.ts';
 import { resultBody } from './result-card.ts';
 import { knownExplanation, resultExplanation } from './result-explanation.ts';
 import { otherProblems, resultStory } from './result-story.ts';
-import { isOpen } from '../store/levels.ts';
+import { draftSubjectOf } from '../store/draft.ts';
 
 /** `screen` is what the view would show without a result. `isTall`: a report stands beside the picture. */
 export function withResult(screen: Screen, context: ScreenContext, isTall: boolean): Screen {
@@ -58,8 +58,14 @@ function crumbsOf({ view, conductor }: ScreenContext): readonly Crumb[] {
 function withWayBack(screen: Screen, { view, conductor }: ScreenContext, title: string): Screen {
   const label = `Result of ${title}`;
   const { story, trail, menu } = screen;
-  if (isOpen(view, 'preview') || !view.hasPicture) return screen;
-  if (trail.length > 0 || story.isSelection || story.problem !== undefined || story.tone === 'bad')
+  if (!view.hasPicture) return screen;
+  if (
+    trail.length > 0 ||
+    story.isSelection ||
+    draftSubjectOf(view) !== undefined ||
+    story.problem !== undefined ||
+    story.tone === 'bad'
+  )
     return { ...screen, menu: [{ label, act: conductor.showResult }, ...menu] };
   return { ...screen, story: { ...story, offers: [{ label, icon: 'text', do: 'showResult' }, ...story.offers] } };
 }

@@ -16,6 +16,7 @@ import { partNamed } from '../inside/named-part.ts';
 import type { RequestScreens } from '../inside/request/request-screen.ts';
 import { withResult } from '../result/result-screen.ts';
 import type { Conductor } from '../store/conductor.ts';
+import { showsDraft } from '../store/draft.ts';
 import { keepEqual } from '../store/memo.ts';
 import { allowedOffers, puzzleSentence, shownPart } from '../store/secrecy.ts';
 import { shownRequest } from '../store/shown-request.ts';
@@ -30,12 +31,13 @@ import { addStyles } from '../theme/styles.ts';
 import { iconButton } from '../theme/toolkit.ts';
 import { startScreen, withPage } from './page-screens.ts';
 import type { ScreenContext } from './screen-parts.ts';
-import { architecture, previewScreen, puzzleScreen, tabScreen } from './tab-screen.ts';
+import { architecture, puzzleScreen, tabScreen } from './tab-screen.ts';
+import { withDraftParts } from './with-draft.ts';
 import { withWaysToFilm } from './with-film.ts';
 import styles from './cluster-view.css' with { type: 'text' };
 import { shownFilm } from '../store/film-link.ts';
 import { withLastTrial } from './with-last-trial.ts';
-import { isOpen, levelOf, previewOf } from '../store/levels.ts';
+import { isOpen, levelOf } from '../store/levels.ts';
 
 @customElement('kl-cluster-view')
 export class ClusterView extends ViewElement {
@@ -112,7 +114,7 @@ export class ClusterView extends ViewElement {
 
   protected override render() {
     const view = this.store.state;
-    if (!this.hasElements && (view.hasPicture || isOpen(view, 'preview'))) {
+    if (!this.hasElements && (view.hasPicture || showsDraft(view))) {
       this.#loadElements();
       return noChange;
     }
@@ -175,9 +177,8 @@ export class ClusterView extends ViewElement {
   }
 
   #usualScreen(context: ScreenContext): Screen {
-    const preview = previewOf(context.view);
-    if (preview !== undefined) return previewScreen(context, preview, this.themeVersion);
-    return this.#startScreen(context) ?? this.#innerScreen(context) ?? tabScreen(context, this.themeVersion);
+    const other = showsDraft(context.view) ? undefined : (this.#startScreen(context) ?? this.#innerScreen(context));
+    return other ?? withDraftParts(tabScreen(context, this.themeVersion), context);
   }
 
   /** In a drill the learner may send requests, and sees their answers. */

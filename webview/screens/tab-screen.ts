@@ -1,4 +1,4 @@
-// The screen of the two tabs, at rest and in a replay: the application, the architecture, or a preview of files.
+// The screen of the two tabs, at rest and in a replay: the application or the architecture.
 import { html, nothing } from 'lit';
 import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
 import { filePicture } from '../elements/file-shape.ts';
@@ -7,9 +7,7 @@ import type { Screen, Track } from '../frame/screen.ts';
 import type { Story } from '../frame/story.ts';
 import { tabTitles } from '../frame/tab-list.ts';
 import type { MenuItem } from '../menus/menu-list.ts';
-import type { Preview } from '../protocol.ts';
 import type { Offer } from '../store/caption.ts';
-import { count } from '../store/format.ts';
 import { boxFor } from '../store/opened-box.ts';
 import { shownOpening } from '../store/opening.ts';
 import { shownArchitecture } from '../store/secrecy.ts';
@@ -80,31 +78,6 @@ export function puzzleScreen(context: ScreenContext, story: Story, themeVersion:
     track: { kind: 'history' },
     transport: transportOf(context),
     menu: [...(trail.length > 0 ? [otherTabItem(context)] : []), ...mapItems(context)],
-  };
-}
-
-export function previewScreen(
-  context: ScreenContext,
-  { title, objectCount, files, notice }: Preview,
-  themeVersion: number,
-): Screen {
-  const { view, conductor } = context;
-  const story = storyOf(captionOf(view));
-  const apply: Offer = {
-    label: objectCount === 1 ? 'Apply' : `Apply ${count(objectCount)} objects`,
-    icon: 'play',
-    do: 'applyPreview',
-  };
-  const isSelection = view.subject.kind === 'preview' && view.subject.selected !== '';
-  return {
-    trail: [{ label: `Preview of ${title}`, leave: () => conductor.leave('preview') }],
-    clock: { kind: 'files' },
-    picture: tabPicture(context, themeVersion),
-    story: { ...story, isSelection, offers: objectCount === 0 ? story.offers : [apply, ...story.offers] },
-    explanation: explanationOf(context, 'What the files say'),
-    track: { kind: 'files', files, notice },
-    transport: undefined,
-    menu: [],
   };
 }
 

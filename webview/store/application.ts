@@ -7,7 +7,6 @@ import { memo } from './memo.ts';
 import { podObject } from './pods.ts';
 import { needsDiagram } from './tabs.ts';
 import type { Application, ViewData } from './view-data.ts';
-import { previewOf } from './levels.ts';
 
 /** Undefined while the Application picture is not on screen, because the view then gets no news of it. */
 export function shownApplication(view: ViewData): Application | undefined {
@@ -95,7 +94,7 @@ export function cardOf({ cards }: Diagram, object: string): Card | undefined {
 
 /** Whether the picture on screen has the object. Without a diagram, these are workloads, pods and Services. */
 export function isInPicture(view: ViewData, object: string): boolean {
-  const diagram = (previewOf(view) ?? shownApplication(view))?.diagram;
+  const diagram = shownApplication(view)?.diagram;
   if (diagram !== undefined) return cardOf(diagram, object) !== undefined;
   const { loops, pods, services } = view.picture;
   const names = [

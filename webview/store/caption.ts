@@ -55,7 +55,7 @@ export type CardEvidence = Exclude<Evidence, { readonly cells: unknown }> | { re
 export interface Cell extends EvidenceCell {
   /** Precedes the value: `0:18 ago`, `in 0:32`. */
   readonly time?: { readonly text: string; readonly isDue: boolean };
-  /** Follows the value. */
+  /** Ends the row. */
   readonly linked?: Linked;
   /** Follows the value. `wrong` and `right` are for two values that should be equal. */
   readonly highlight?: { readonly text: string; readonly tone: 'wrong' | 'right' | 'plain' };

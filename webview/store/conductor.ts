@@ -3,11 +3,12 @@ import type { Analogy, Micros, PacketOrder, PastRequest, SpanId } from '../../la
 import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
 import type { PicturePart, Problem as Note } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
-import type { FaultWish, ObjectCommand, ResultAction, Tab } from '../protocol.ts';
+import type { DraftAction, FaultWish, ObjectCommand, ResultAction, Tab } from '../protocol.ts';
 import type { Selection } from '../subjects/registry.ts';
 import { Boxes, type CodeLoader } from './boxes.ts';
 import { ClusterFeeds } from './cluster-feeds.ts';
 import { createFlowLoader } from './data-flow.ts';
+import { draftSubjectOf, isOnlyInDraft, wholeDraft } from './draft.ts';
 import { type Fail, failIn } from './failure.ts';
 import { FieldLines } from './field-lines.ts';
 import { FilmLink } from './film-link.ts';
@@ -87,7 +88,6 @@ export class Conductor implements UserActions {
   readonly chooseTab = (tab: Tab | 'file'): void => this.#store.dispatch({ do: 'tab', tab });
 
   readonly setDrawing = (part: Partial<ViewData['drawing']>): void => this.#store.dispatch({ do: 'drawing', part });
-  readonly openFile = (file: string, line: number): void => this.#host.extension.openFile({ file, line });
   readonly savePicture = (): void => {
     savedPicture(this.#store.state, this.#host, () => this.boxes.loadCode(this.#loadPainter))
       .then((pictures) => this.#host.extension.savePicture({ pictures }))
@@ -95,22 +95,20 @@ export class Conductor implements UserActions {
   };
 
   /** Opens the faulty line. Without a file, it opens the YAML. */
-  readonly openNote = ({ object, place }: Note): void => {
-    if (!isOpen(this.#store.state, 'preview')) {
-      return place === undefined
-        ? this.openYaml(object)
-        : this.#host.extension.openSource({ object, file: place.file, line: place.line });
-    }
-    if (place !== undefined) this.openFile(place.file, place.line);
+  readonly openNote = ({ object, place, isPlanned }: Note): void => {
+    if (place === undefined) return this.openYaml(object);
+    const { file, line } = place;
+    if (isPlanned) this.actOnDraft({ type: 'open', file, line });
+    else this.#host.extension.openSource({ object, file, line });
   };
 
-  readonly showProblem = (problem: number): void => {
-    const isPreview = isOpen(this.#store.state, 'preview');
-    this.#store.dispatch({
-      do: 'scene',
-      scene: isPreview ? { kind: 'preview', problem, selected: '' } : { kind: 'cluster-now', problem },
-    });
-  };
+  /** Turns to another problem of the card's subject. */
+  readonly showProblem = (problem: number): void =>
+    draftSubjectOf(this.#store.state) === undefined ? this.showLiveProblem(problem) : this.showDraft(problem);
+  readonly showLiveProblem = (problem: number): void =>
+    this.#store.dispatch({ do: 'scene', scene: { kind: 'cluster-now', problem } });
+  readonly showDraft = (problem = 0): void => this.#store.dispatch({ do: 'scene', scene: { ...wholeDraft, problem } });
+  readonly actOnDraft = (action: DraftAction): void => this.#host.extension.actOnDraft({ action });
 
   /** The user selected it in a picture, so the tree and the editor follow. */
   readonly pickObject = (object: string, part?: PicturePart): void => {
@@ -142,7 +140,8 @@ export class Conductor implements UserActions {
   /** Closes the selection, or else returns to the live cluster. */
   readonly clear = (): void => {
     this.replays.stop();
-    if (selectionOf(this.#store.state) === undefined && !isOpen(this.#store.state, 'preview')) {
+    const { state } = this.#store;
+    if (selectionOf(state) === undefined && !draftSubjectOf(state)?.selected) {
       this.#store.dispatch({ do: 'scene', scene: clusterNow });
     } else {
       this.select(undefined);
@@ -255,10 +254,8 @@ export class Conductor implements UserActions {
       case 'openRejected':
       case 'startCluster':
         return this.#host.extension[offer.do]();
-      case 'applyPreview':
-        // The live picture takes the place of the preview.
-        this.#store.dispatch({ do: 'tabBelow', tab: 'application' });
-        return this.#host.extension.applyPreview();
+      case 'draft':
+        return this.actOnDraft(offer.action);
     }
   }
 
@@ -286,14 +283,12 @@ export class Conductor implements UserActions {
 
   readonly openYaml = (object: string): void => {
     const { goal } = this.#store.state;
-    // The objects of a preview are not in the cluster.
-    if (isOpen(this.#store.state, 'preview') || object === 'outside') return;
+    if (isOnlyInDraft(this.#store.state, object) || object === 'outside') return;
     this.#host.extension.openYaml({ object, ...(goal.at === 'past' ? { timeUs: goal.timeUs } : {}) });
   };
 
   readonly repair = ({ object, source, line }: Repair): void => {
     if (source === undefined) this.openYaml(object);
-    else if (isOpen(this.#store.state, 'preview')) this.openFile(source.file, line);
     else this.#host.extension.openSource({ object, file: source.file, line });
   };
 

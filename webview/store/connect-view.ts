@@ -3,7 +3,6 @@ import { changesOf, type EditorState, type ToView } from '../protocol.ts';
 import type { CodeLoader } from './boxes.ts';
 import { Conductor } from './conductor.ts';
 import { createHostLink, type EditorApi, type HostLink } from './host-link.ts';
-import { isOpen } from './levels.ts';
 import { Navigator } from './navigation.ts';
 import { PastRestorer } from './past-restorer.ts';
 import type { BoxPainter } from './saved-picture.ts';
@@ -71,7 +70,7 @@ export function connectView(store: ViewStore, editor: EditorApi, loadPainter: Co
   return { conductor, host, start, take };
 }
 
-/** Tells the extension when a replay begins, moves on or ends, and when the user has left the preview that it draws. */
+/** Tells the extension when a replay begins, moves on or ends. */
 function reportChanges(store: ViewStore, { extension }: HostLink): void {
   let last = store.state;
   store.subscribe(() => {
@@ -82,7 +81,5 @@ function reportChanges(store: ViewStore, { extension }: HostLink): void {
     const step = currentStep(state);
     if (String(currentStep(before)?.spans) !== String(step?.spans))
       extension.noteStep({ step: step && { span: step.span, spans: step.spans } });
-    const hasLeftPreview = isOpen(before, 'preview') && !isOpen(state, 'preview');
-    if (hasLeftPreview && state.hasPreviewInEditor) extension.closePreview();
   });
 }

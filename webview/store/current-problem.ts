@@ -1,12 +1,10 @@
 // Says which picture has a problem, and which note and card belong to the problem of the answer.
 import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Tab } from '../protocol.ts';
-import { partsOf } from '../subjects/preview.ts';
 import { cardOf, noteOf } from './application.ts';
 import { noticesOf } from '../stories/notices/notices.ts';
 import { isMachinery } from './tabs.ts';
 import type { ViewState } from './view-state.ts';
-import { isOpen } from './levels.ts';
 
 /** A rejected request is news of the answer, and of neither picture. */
 export function troubledTabs(view: ViewState): readonly Tab[] {
@@ -33,7 +31,6 @@ export function troublesOf(view: ViewState, diagram: Diagram): readonly Trouble[
     card: card ?? starts.get(line ?? ''),
     namespace,
   });
-  if (isOpen(view, 'preview')) return diagram.problems.map(ofNote);
   return noticesOf(view).map((problem) => {
     const note = noteOf(diagram, problem);
     const card = note === undefined && !isMachinery(problem.object) ? cardOf(diagram, problem.manifest) : undefined;
@@ -51,7 +48,6 @@ export function troublesOf(view: ViewState, diagram: Diagram): readonly Trouble[
  */
 export function currentProblem(view: ViewState, troubles: readonly Trouble[]): number {
   const { subject } = view;
-  if (subject.kind === 'preview') return partsOf(subject, view).index;
   if (subject.kind === 'object')
     return troubles.findIndex(({ card, object }) => [card, object].includes(subject.object));
   return subject.kind === 'cluster-now' ? Math.min(subject.problem, troubles.length - 1) : -1;

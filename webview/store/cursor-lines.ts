@@ -1,10 +1,10 @@
 // Lets the card follow the cursor in a manifest, as long as the user has opened nothing else.
 import type { CursorLine } from '../line-protocol.ts';
 import type { LineSubject } from '../subjects/line.ts';
+import { isAtRest } from './at-rest.ts';
 import type { HostLink } from './host-link.ts';
 import { shownPart } from './secrecy.ts';
 import { sceneOf } from './subject.ts';
-import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
 
 export class CursorLines {
@@ -54,11 +54,4 @@ export class CursorLines {
     if (this.#shown?.line !== line) return this.#findReplay();
     if (replay !== null) this.#store.dispatch({ do: 'select', selection: { kind: 'line', line, replay } });
   }
-}
-
-/** The user opened neither a request's path nor a folder's result. But they need its findings while they edit. */
-function isAtRest({ subject, levels, result }: ViewState): boolean {
-  const hasFindings = result?.state.type === 'done' && result.state.result.findings.length > 0;
-  const isFree = levels.every(({ kind }) => kind === 'known' || (kind === 'result' && !hasFindings));
-  return isFree && ['cluster-now', 'packet'].includes(sceneOf(subject).kind);
 }

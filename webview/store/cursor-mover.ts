@@ -3,7 +3,6 @@
 import type { Cursor } from '../../lab-cluster/host/protocol.ts';
 import type { Fail } from './failure.ts';
 import type { HostLink } from './host-link.ts';
-import { isOpen } from './levels.ts';
 import { needsDiagram } from './tabs.ts';
 import { sameCursor } from './view-data.ts';
 import type { ViewState } from './view-state.ts';
@@ -38,10 +37,7 @@ function applicationFeed(host: HostLink): Feed {
     follow: (cursor, need) =>
       host.call('followApplication', { on: true, cursor, ...(need === 'failures' && { onlyForFailures: true }) }),
     stop: () => host.call('followApplication', { on: false }),
-    needOf(state) {
-      if (isOpen(state, 'preview')) return 'nothing';
-      return needsDiagram(state) ? 'all' : 'failures';
-    },
+    needOf: (state) => (needsDiagram(state) ? 'all' : 'failures'),
   };
 }
 

@@ -1,6 +1,6 @@
 // The stack of levels that the user has opened above the two tabs, and the one rule for opening another.
 import type { RunComparison } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
-import type { Preview, ShownFilm } from '../protocol.ts';
+import type { ShownFilm } from '../protocol.ts';
 import type { OpenedBox, OpenWhatIf, Trial } from './opened-box.ts';
 
 export type Level =
@@ -8,7 +8,6 @@ export type Level =
   | { readonly kind: 'result' }
   /** What Open shows in place of a page that the simulation could only make up. */
   | { readonly kind: 'known' }
-  | { readonly kind: 'preview'; readonly preview: Preview }
   /** Without `traffic`, it's the film of a check, which the extension owns. */
   | { readonly kind: 'film'; readonly traffic?: ShownFilm | undefined }
   /** The user has followed one of a film's requests. Back leads to that film. */
@@ -36,14 +35,13 @@ const belowBox = ['result', 'known', 'fromFilm'] as const;
 const staysBelow: Readonly<Record<LevelKind, readonly LevelKind[]>> = {
   result: [],
   known: ['result'],
-  preview: [],
   film: [],
   fromFilm: [],
   box: belowBox,
   whatIf: [...belowBox, 'box'],
   trial: [...belowBox, 'box', 'whatIf'],
   requests: [...belowBox, 'box', 'whatIf', 'trial'],
-  legend: [...belowBox, 'box', 'whatIf', 'trial', 'preview', 'film'],
+  legend: [...belowBox, 'box', 'whatIf', 'trial', 'film'],
 };
 
 /** What closes levels, apart from Back and another level. */
@@ -62,9 +60,9 @@ export type Occasion =
 
 /** The levels that stay open on each occasion. */
 const survives: Readonly<Record<Occasion, readonly LevelKind[]>> = {
-  selection: [...belowBox, 'box', 'whatIf', 'trial', 'preview', 'film'],
+  selection: [...belowBox, 'box', 'whatIf', 'trial', 'film'],
   otherMoment: [...belowBox, 'box', 'whatIf', 'trial'],
-  pickedOutside: [...belowBox, 'box', 'preview', 'film', 'requests'],
+  pickedOutside: [...belowBox, 'box', 'film', 'requests'],
   otherSubject: belowBox,
   newerAction: ['box'],
   tab: [],
@@ -112,10 +110,6 @@ export function levelOf<Kind extends LevelKind>({ levels }: HasLevels, kind: Kin
 /** Whether any of these levels is open. */
 export function isOpen({ levels }: HasLevels, ...kinds: readonly LevelKind[]): boolean {
   return levels.some(({ kind }) => kinds.includes(kind));
-}
-
-export function previewOf(view: HasLevels): Preview | undefined {
-  return levelOf(view, 'preview')?.preview;
 }
 
 /** The What if on screen, of either kind. */

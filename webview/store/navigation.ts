@@ -124,10 +124,10 @@ export class Navigator {
     // The user may still be editing the file of a trial, so only the tree leaves it.
     this.#store.dispatch(isCursor ? { do: 'underCursor', object } : { do: 'giveWay', to: 'pickedOutside' });
     const { state } = this.#store;
-    // The card tells of the line, or goes on with a problem or a client that waits.
-    if (isCursor && ['cluster-now', 'line'].includes(state.subject.kind)) return;
+    // The card tells of the line, or goes on with a draft, a problem or a client that waits.
+    if (isCursor && ['cluster-now', 'draft', 'line'].includes(state.subject.kind)) return;
     const { kind } = sceneOf(state.subject);
-    const isAtRest = (kind === 'cluster-now' || kind === 'preview') && !isOpen(state, 'requests');
+    const isAtRest = (kind === 'cluster-now' || kind === 'draft') && !isOpen(state, 'requests');
     if (isAtRest && isInPicture(state, object)) this.#conductor.selectObject(object);
   }
 }

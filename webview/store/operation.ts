@@ -4,7 +4,7 @@ import type { PacketOrder, SpanId } from '../../lab-cluster/index.ts';
 import type { BuildPart } from '../../lab-cluster/pictures/architecture/subjects/construction-types.ts';
 import type { BoxAddress, CardAction, ManifestPlace } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
-import type { FaultWish, ObjectCommand, Source, TrialQuestion } from '../protocol.ts';
+import type { DraftAction, FaultWish, ObjectCommand, Source, TrialQuestion } from '../protocol.ts';
 
 export type Operation = ViewOperation | EditorOperation;
 
@@ -53,7 +53,8 @@ export type EditorOperation =
   | { readonly do: 'showFaultReport'; readonly id: number }
   /** These two are about the Apply that was rejected. */
   | { readonly do: 'applyAgain' | 'openRejected' }
-  | { readonly do: 'takeFirstStep' | 'startCluster' | 'applyPreview' };
+  | { readonly do: 'draft'; readonly action: DraftAction }
+  | { readonly do: 'takeFirstStep' | 'startCluster' };
 
 export type FilmOffer = 'skip' | 'again' | 'edit';
 

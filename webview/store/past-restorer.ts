@@ -56,7 +56,7 @@ export class PastRestorer {
       this.#whatIf(saved, basis).catch(() => undefined),
     ]);
     const { state } = this.#store;
-    const isWanted = this.awaited === saved && placeOf(state) === place && !isOpen(state, 'preview', 'film');
+    const isWanted = this.awaited === saved && placeOf(state) === place && !isOpen(state, 'film');
     this.awaited = undefined;
     if (!isWanted) return;
     const reopened = [film, isOpen(state, 'box') ? whatIf : undefined].filter((level) => level !== undefined);
@@ -114,7 +114,9 @@ function hasPastOf({ basis, goal }: SavedPast, { past, newest, timeUs }: LabStat
 /** This text changes when the user goes elsewhere. A box that no longer exists closes by itself. */
 function placeOf(state: ViewState): string {
   const levels = state.levels.map(({ kind }) => kind).filter((kind) => kind !== 'box');
-  return JSON.stringify([sceneOf(state.subject).kind, selectedName(state), levels]);
+  // A draft takes the card by itself, so the user hasn't moved.
+  const { kind } = sceneOf(state.subject);
+  return JSON.stringify([kind === 'draft' ? 'cluster-now' : kind, selectedName(state), levels]);
 }
 
 /** Empty if the user has lost nothing that they were looking at. */

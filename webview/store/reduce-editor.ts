@@ -1,16 +1,17 @@
 // How the view follows the state of the extension. Most of it is only stored, but some changes open or close a level.
 import { type EditorState, firstEditorState, type LessonStrip, type RejectedApply } from '../protocol.ts';
-import { isOpen, without } from './levels.ts';
-import { givingWay, withLessonBox, withLevel, withLevels, withPreview } from './reduce-levels.ts';
+import { without } from './levels.ts';
+import { followingDraft } from './reduce-draft.ts';
+import { givingWay, withLessonBox, withLevel, withLevels } from './reduce-levels.ts';
 import { clusterNow, withSubject } from './reduce-subject.ts';
 import { withLesson } from './tabs.ts';
 import { initialState, type ViewState } from './view-state.ts';
 
 export function withEditorState(before: ViewState, changes: Partial<EditorState>): ViewState {
-  const { lesson, rejection, preview, isFilmOpen, ...stored } = changes;
+  const { lesson, rejection, draftNews, isFilmOpen, ...stored } = changes;
   let state: ViewState = { ...before, ...stored };
   if ('lesson' in changes) state = withStrip(state, lesson);
-  if ('preview' in changes) state = withPreview({ ...state, hasPreviewInEditor: preview !== undefined }, preview);
+  if ('draft' in changes || draftNews !== undefined) state = followingDraft(before, state, draftNews);
   if ('rejection' in changes) state = withRejection(state, rejection);
   if (isFilmOpen === true) state = withLevel(state, { kind: 'film' });
   return withoutLostLevels(before, state);
@@ -29,7 +30,7 @@ function withoutLostLevels(before: ViewState, state: ViewState): ViewState {
 
 /** It stays when a cluster ends, because the extension sends only changes. */
 export function editorStateOf(state: ViewState): Partial<ViewState> {
-  const fields = [...Object.keys(firstEditorState), 'hasPreviewInEditor'];
+  const fields = Object.keys(firstEditorState);
   return Object.fromEntries(Object.entries(state).filter(([field]) => fields.includes(field)));
 }
 
@@ -56,6 +57,6 @@ export function firstDrawing(strip: LessonStrip | undefined): ViewState['drawing
 function withRejection(state: ViewState, rejection: RejectedApply | undefined): ViewState {
   if (rejection === undefined) return { ...state, rejection, withdrawn: state.rejection?.after };
   const isNewest = state.lab !== undefined && rejection.after >= (state.lab?.newest ?? 0);
-  if (rejection.isEdited || !isNewest || isOpen(state, 'preview')) return { ...state, rejection };
+  if (rejection.isEdited || !isNewest) return { ...state, rejection };
   return withSubject({ ...givingWay(state, 'newerAction'), rejection }, clusterNow);
 }

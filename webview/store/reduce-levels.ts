@@ -1,6 +1,6 @@
 // How the state of the view changes when a level opens, closes or goes out of date.
 import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
-import type { LessonStrip, Preview } from '../protocol.ts';
+import type { LessonStrip } from '../protocol.ts';
 import { basisOf, isOutdated } from './basis.ts';
 import {
   after,
@@ -13,11 +13,9 @@ import {
   levelOf,
   type Occasion,
   open,
-  previewOf,
   without,
 } from './levels.ts';
 import type { OpenedBox } from './opened-box.ts';
-import { clusterNow, withSubject } from './reduce-subject.ts';
 import { sceneOf } from './subject.ts';
 import type { ViewState } from './view-state.ts';
 
@@ -26,7 +24,7 @@ type LevelChange = {
 }[LevelKind];
 
 export type LevelAction =
-  | { readonly do: 'open'; readonly level: Exclude<Level, { readonly kind: 'box' | 'preview' }> }
+  | { readonly do: 'open'; readonly level: Exclude<Level, { readonly kind: 'box' }> }
   | { readonly do: 'openBox'; readonly address: BoxAddress }
   | { readonly do: 'leave'; readonly kind: LevelKind }
   | { readonly do: 'giveWay'; readonly to: Occasion }
@@ -47,11 +45,8 @@ export function reduceLevels(state: ViewState, action: LevelAction): ViewState {
   }
 }
 
-/** The subject of a preview ends with its level. */
 export function withLevels(state: ViewState, levels: readonly Level[]): ViewState {
-  if (levels === state.levels) return state;
-  const next = { ...state, levels };
-  return state.subject.kind === 'preview' && !isOpen(next, 'preview') ? withSubject(next, clusterNow) : next;
+  return levels === state.levels ? state : { ...state, levels };
 }
 
 export function withLevel(state: ViewState, level: Level): ViewState {
@@ -118,21 +113,6 @@ function viaOf(opened: OpenedBox | undefined, { kind, name }: BoxAddress): Opene
   return from.kind === 'workload' || kind === 'pod' ? { label: from.title, address: from.address } : undefined;
 }
 
-/**
- * A new version of the same files keeps the current problem and the selection, unless the user has just typed a new
- * problem.
- */
-export function withPreview(state: ViewState, preview: Preview | undefined): ViewState {
-  if (preview === undefined) return withLevels(state, without(state.levels, 'preview'));
-  const before = previewOf(state);
-  const isSame = before?.title === preview.title;
-  const known = new Set(isSame ? before.diagram.problems.map(({ key }) => key) : []);
-  const added = preview.diagram.problems.findIndex(({ key }) => !known.has(key));
-  if (isSame && added < 0) return withLevels(state, change(state.levels, 'preview', { preview }));
-  const subject = { kind: 'preview', problem: Math.max(0, added), selected: '' } as const;
-  return withSubject(withLevel(state, { kind: 'preview', preview }), subject);
-}
-
 /** A task opens its box once, so the user can close it. The next task shows its own picture. */
 export function withLessonBox(before: ViewState, strip: LessonStrip | undefined): ViewState {
   const isOfOtherTask = levelOf(before, 'trial')?.task !== strip?.title;
@@ -145,12 +125,10 @@ export function withLessonBox(before: ViewState, strip: LessonStrip | undefined)
   return withLevel(state, { kind: 'box', address: strip.box, isOfLesson: true, box });
 }
 
-/** The film of a check outlives the clusters that replay its moments, and a preview needs no cluster. */
+/** The film of a check outlives the clusters that replay its moments. */
 export function levelsAfterCluster(state: ViewState): readonly Level[] {
   const film = levelOf(state, 'film');
   if (film !== undefined && film.traffic === undefined) return [film];
-  const preview = levelOf(state, 'preview');
-  if (preview !== undefined) return [preview];
   const address = state.lesson?.box;
   return address === undefined ? [] : [{ kind: 'box', address, isOfLesson: true }];
 }

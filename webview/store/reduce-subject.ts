@@ -3,8 +3,9 @@ import type { Episode, PacketWalk } from '../../lab-cluster/index.ts';
 import type { Flow } from '../../lab-cluster/pictures/flow-types.ts';
 import type { PathPlace } from '../../lab-cluster/pictures/request/request-types.ts';
 import type { Scene, Selection, Subject } from '../subjects/registry.ts';
+import { isOnlyInDraft, wholeDraft } from './draft.ts';
 import { endsTestPod, isPacket } from './episodes.ts';
-import { isOpen, levelOf, without } from './levels.ts';
+import { isOpen, levelOf } from './levels.ts';
 import { shownRequest } from './shown-request.ts';
 import { pictureOf, sceneOf, shownFlow } from './subject.ts';
 import { isMachinery } from './tabs.ts';
@@ -20,7 +21,6 @@ export function withSubject(state: ViewState, subject: Subject): ViewState {
     ...state,
     subject,
     tabs: endsVisit ? { ...state.tabs, isVisiting: false } : state.tabs,
-    levels: subject.kind === 'preview' ? state.levels : without(state.levels, 'preview'),
     goal: at,
     playing: state.playing && step > 0,
   };
@@ -56,10 +56,10 @@ export function withSeenPacket(state: ViewState, walk: PacketWalk): ViewState {
 export function withSelection(before: ViewState, selection: Selection | undefined): ViewState {
   const needsMap = selection !== undefined && selection.kind !== 'cause' && !isOpen(before, 'box');
   const state = needsMap ? withoutPath(before) : before;
-  const scene = sceneOf(state.subject);
-  if (scene.kind === 'preview') {
-    return withSubject(state, { ...scene, selected: selection?.kind === 'object' ? selection.object : '' });
-  }
+  if (selection?.kind === 'object' && isOnlyInDraft(state, selection.object))
+    return withSubject(state, { ...wholeDraft, selected: selection.object });
+  const shown = sceneOf(state.subject);
+  const scene = shown.kind === 'draft' ? { ...shown, selected: '' } : shown;
   const needsCluster =
     selection?.kind === 'component' || (selection?.kind === 'object' && isMachinery(selection.object));
   return withSubject(
@@ -70,7 +70,7 @@ export function withSelection(before: ViewState, selection: Selection | undefine
 
 function isShowingNow({ subject }: ViewState): boolean {
   const { kind } = sceneOf(subject);
-  return kind === 'cluster-now' || kind === 'packet';
+  return kind === 'cluster-now' || kind === 'draft' || kind === 'packet';
 }
 
 /** After the steps of a packet, the live scene is that packet again. */

@@ -6,7 +6,7 @@ import type { Flow } from '../../lab-cluster/pictures/flow-types.ts';
 import type { PathPlace } from '../../lab-cluster/pictures/request/request-types.ts';
 import type { EditorState, Feed, Tab } from '../protocol.ts';
 import type { Scene, Selection } from '../subjects/registry.ts';
-import { isOpen, levelOf, without } from './levels.ts';
+import { levelOf, without } from './levels.ts';
 import { applyDelta, emptyPicture } from './picture.ts';
 import {
   givingWay,
@@ -37,6 +37,7 @@ import { mayReplayVisit, needsDiagram, withChosenTab, withLesson } from './tabs.
 import { topicOf } from './topic.ts';
 import { sameCursor, type Scroll, type Switches, type Timeline } from './view-data.ts';
 import { initialState, type ViewState } from './view-state.ts';
+import { withoutOvertakenDraft } from './reduce-draft.ts';
 import { editorStateOf, firstDrawing, withEditorState } from './reduce-editor.ts';
 
 export type Action = LevelAction | ClusterNews | Move | Choice | EditorNews;
@@ -73,8 +74,6 @@ type Move =
   | { readonly do: 'select'; readonly selection: Selection | undefined }
   /** The user's own choice. */
   | { readonly do: 'tab'; readonly tab: Tab | 'file' }
-  /** Chooses the tab that shows when the open levels have closed. */
-  | { readonly do: 'tabBelow'; readonly tab: Tab }
   /** Shows the Architecture picture until the subject is the live cluster again. */
   | { readonly do: 'visit' }
   /** Shows the screen that the previous page had when its tab was hidden. */
@@ -107,7 +106,7 @@ const reducers: Reducers = {
   giveWay: reduceLevels,
   changeLevel: reduceLevels,
 
-  lab: (state, action) => withoutOutdated(state, withLab(state, action.state)),
+  lab: (state, action) => withoutOvertakenDraft(state, withoutOutdated(state, withLab(state, action.state))),
   picture: (state, { delta, cursor }) => withPicture({ ...state, cursor }, applyDelta(state.picture, delta)),
   application: (state, { news }) => withNews(state, news),
   episode: (state, { episode }) => withEpisode(state, episode),
@@ -127,7 +126,6 @@ const reducers: Reducers = {
   live: (state) => withSubject(state, liveScene(state)),
   select: (state, { selection }) => withSelection({ ...givingWay(state, 'selection'), underCursor: '' }, selection),
   tab: (state, { tab }) => ({ ...givingWay(withoutPath(state), 'tab'), tabs: withChosenTab(state.tabs, tab) }),
-  tabBelow: (state, { tab }) => ({ ...state, tabs: { ...state.tabs, tab, isVisiting: false } }),
   visit: visiting,
   recall: (state, { memory, lab }) => withMemory(state, memory, lab),
   restore: (state, { part }) => withSubject({ ...state, ...part }, part.subject ?? state.subject),
@@ -154,7 +152,7 @@ export function reduce(state: ViewState, action: Action): ViewState {
   const changed = withoutStaleWayToFilm(withLevels(wished, allowedLevels(wished)));
   const next = endsExplanation(state, changed) ? { ...changed, isExplained: false } : changed;
   // An old diagram must not appear when the user returns to its tab.
-  const isCurrent = !isOpen(next, 'preview') && needsDiagram(next) === needsDiagram(state);
+  const isCurrent = needsDiagram(next) === needsDiagram(state);
   return next.application === undefined || isCurrent ? next : { ...next, application: undefined };
 }
 
@@ -167,7 +165,7 @@ function endsExplanation(before: ViewState, after: ViewState): boolean {
 }
 
 function atScene(before: ViewState, scene: Scene): ViewState {
-  const state = givingWay(before, scene.kind === 'preview' ? 'selection' : 'otherMoment');
+  const state = givingWay(before, scene.kind === 'draft' ? 'selection' : 'otherMoment');
   // A box is explained through its selection, and stays the subject while the user moves through its time.
   const keepsSelection = state.isExplained && levelOf(state, 'box')?.box !== undefined;
   return keepsSelection ? withScene(state, scene) : withSubject(state, scene);
@@ -182,8 +180,7 @@ function packetSeen(state: ViewState, { walk }: { readonly walk: PacketWalk }): 
 function rewound(state: ViewState): ViewState {
   const forgotten = { actions: [], allActions: [], episode: undefined, flow: undefined };
   const levels = without(state.levels, 'known');
-  const subject = isOpen(state, 'preview') ? state.subject : clusterNow;
-  return withSubject({ ...state, ...forgotten, levels }, subject);
+  return withSubject({ ...state, ...forgotten, levels }, clusterNow);
 }
 
 /**
@@ -223,7 +220,7 @@ function withoutCluster(state: ViewState, lab: LabState | null): ViewState {
   const kept: ViewState = {
     ...initialState,
     ...editorStateOf(state),
-    ...(isOpen(state, 'preview') && { subject, isExplained }),
+    ...(subject.kind === 'draft' && { subject, isExplained }),
     lab,
     picture: lab === null ? emptyPicture : state.picture,
     tabs: { ...state.tabs, isVisiting: false },

@@ -14,7 +14,7 @@ export function savedLevels(levels: readonly Level[]): readonly SavedLevel[] {
   return levels.flatMap((level) => savedLevel(level) ?? []);
 }
 
-/** The extension opens a preview and the film of a check again, and a lesson its box. `saved-past.ts` has the rest. */
+/** The extension opens the film of a check again, and a lesson its box. `saved-past.ts` has the rest. */
 function savedLevel(level: Level): SavedLevel | undefined {
   switch (level.kind) {
     case 'result':

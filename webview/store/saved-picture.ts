@@ -3,6 +3,8 @@ import type { boxFile } from '../../lab-cluster/pictures/inside/box-file.ts';
 import type { SavedPicture } from '../protocol.ts';
 import { shownApplication } from './application.ts';
 import { editedFile } from './basis.ts';
+import { draftDiagram } from './draft-diagram.ts';
+import { hasCluster, showsDraft } from './draft.ts';
 import { foldedNamespaces } from './drawing-choices.ts';
 import type { HostLink } from './host-link.ts';
 import { shownTab } from './tabs.ts';
@@ -10,7 +12,7 @@ import type { ViewState } from './view-state.ts';
 import { shownRequest } from './shown-request.ts';
 import type { requestFile } from '../../lab-cluster/pictures/request/request-file.ts';
 import type { whatIfFile } from '../../lab-cluster/pictures/inside/what-if/what-if-file.ts';
-import { levelOf, previewOf, shownComparison } from './levels.ts';
+import { levelOf, shownComparison } from './levels.ts';
 
 export interface BoxPainter {
   readonly boxFile: typeof boxFile;
@@ -24,8 +26,8 @@ export async function savedPicture(
   loadPainter: () => Promise<BoxPainter>,
 ): Promise<readonly SavedPicture[]> {
   const { goal, drawing } = view;
-  const preview = previewOf(view);
-  if (preview === undefined && view.lab?.phase !== 'running')
+  const draft = showsDraft(view) ? view.draft : undefined;
+  if (draft === undefined && view.lab?.phase !== 'running')
     throw new Error('There is no picture to save. Start a cluster, or preview a file.');
   const opened = levelOf(view, 'box');
   const trial = levelOf(view, 'trial');
@@ -46,15 +48,16 @@ export async function savedPicture(
     return [{ kind: 'request', svg: (await loadPainter()).requestFile(request.path, request.place) }];
   if ((request || shownTab(view) === 'cluster') && view.hasPicture)
     return (await import('../sequence/shown-diagrams.ts')).shownDiagrams(view.picture);
-  const { diagram, traffic } =
-    preview === undefined
-      ? (shownApplication(view) ?? (await host.call('application', goal.at === 'past' ? { timeUs: goal.timeUs } : {})))
-      : { diagram: preview.diagram, traffic: {} };
+  const { diagram: own, traffic } =
+    draft !== undefined && !hasCluster(view)
+      ? { diagram: draft.diagram, traffic: {} }
+      : (shownApplication(view) ?? (await host.call('application', goal.at === 'past' ? { timeUs: goal.timeUs } : {})));
+  const diagram = (draft && hasCluster(view) ? draftDiagram(view) : undefined) ?? own;
   const { svgFile } = await import('../../lab-cluster/pictures/svg-file.ts');
   const svg = svgFile(diagram, {
     traffic,
     folded: foldedNamespaces(diagram, drawing.toggled),
-    ...(preview !== undefined && { title: preview.title }),
+    ...(draft !== undefined && !hasCluster(view) && { title: draft.title }),
     ...(drawing.level !== 'fit' && { level: drawing.level }),
     ...(diagram.cards.some(({ key }) => key === drawing.focus) && { focus: drawing.focus }),
   });

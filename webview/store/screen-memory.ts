@@ -3,6 +3,7 @@
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import { type Basis, basisOf, isOutdated } from './basis.ts';
 import type { Level } from './levels.ts';
+import { followingDraft } from './reduce-draft.ts';
 import { withoutWhatIfs } from './reduce-levels.ts';
 import { clusterNow, withScene, withSubject } from './reduce-subject.ts';
 import { pictureOf, sceneOf } from './subject.ts';
@@ -29,11 +30,12 @@ export interface ScreenMemory extends Pick<ViewState, Remembered> {
 export function withMemory(state: ViewState, memory: ScreenMemory, lab: LabState | null): ViewState {
   const { basis, task, subject, levels, ...others } = memory;
   const own = state.levels.find(isOfExtension);
-  // A lesson, a preview or a film has taken over while the page was hidden.
+  // A lesson or a film has taken over while the page was hidden.
   if (task !== taskOf(state) || own?.kind !== levels.find(isOfExtension)?.kind) return state;
   if (basis.timeline !== basisOf(lab).timeline) return state;
   const resumed = levels.map((level) => (own !== undefined && isOfExtension(level) ? own : resumable(level)));
-  const recalled = withSubject({ ...state, ...others, levels: resumed }, subject);
+  const whole = withSubject({ ...state, ...others, levels: resumed }, subject);
+  const recalled = followingDraft(state, whole, undefined);
   return isOutdated(basis, lab) ? overtaken(recalled) : recalled;
 }
 
@@ -60,9 +62,9 @@ function taskOf({ lesson }: ViewState): string {
   return lesson?.title ?? '';
 }
 
-/** The extension says whether these are open, and what they show. */
+/** The extension says whether it's open, and what it shows. */
 function isOfExtension(level: Level): boolean {
-  return level.kind === 'preview' || (level.kind === 'film' && level.traffic === undefined);
+  return level.kind === 'film' && level.traffic === undefined;
 }
 
 /** The run of a What if ends with its page, so the next page starts it again. */

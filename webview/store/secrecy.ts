@@ -28,7 +28,6 @@ type Rule = 'shown' | 'hidden';
 const LEVELS: Readonly<Record<LevelKind, Rule>> = {
   result: 'hidden',
   known: 'hidden',
-  preview: 'hidden',
   box: 'hidden',
   whatIf: 'hidden',
   trial: 'hidden',
@@ -60,7 +59,7 @@ const OFFERS: Readonly<Record<Operation['do'], Rule>> = {
   addPart: 'hidden',
   repairFault: 'hidden',
   showFaultReport: 'hidden',
-  applyPreview: 'hidden',
+  draft: 'hidden',
 
   sendRequest: 'shown',
   toggleOpening: 'shown',
@@ -115,6 +114,7 @@ export function shownState<View extends ViewData>(view: View): View {
     application: view.application && shownApplication(view.application),
     film: view.levels.some(({ kind }) => kind === 'film') ? view.film : undefined,
     lastTrial: undefined,
+    draft: shownPart(view, 'draft', view.draft),
   };
 }
 

@@ -12,6 +12,7 @@ import type { Columns, ExplanationContext, PictureSubject, Question } from '../s
 import type { Caption } from './caption.ts';
 import type { ViewState } from './view-state.ts';
 import type { Flow, FlowStep } from '../../lab-cluster/pictures/flow-types.ts';
+import { draftSubjectOf } from './draft.ts';
 import { flowFor } from './steps.ts';
 import { boxOfProblem } from '../subjects/cluster-now.ts';
 import { boxOfStep } from './opened-box.ts';
@@ -52,6 +53,8 @@ export function currentStep(state: Pick<ViewState, 'subject' | 'flow'>): FlowSte
  */
 function describedSubject(state: ViewState): Subject {
   const { subject, cursor } = state;
+  const draft = draftSubjectOf(state);
+  if (draft !== undefined) return draft;
   if (subject.kind === 'step' && currentStep(state) === undefined) {
     return { kind: 'cluster-past', timeUs: subject.timeUs };
   }

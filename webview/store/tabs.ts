@@ -1,7 +1,7 @@
 // Decides which of the two pictures is on screen. The user's choice always wins.
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
+import type { Draft } from '../../lab-cluster/pictures/draft/draft-types.ts';
 import type { FileShape, LessonStrip, Tab } from '../protocol.ts';
-import { type HasLevels, isOpen } from './levels.ts';
 
 export interface Tabs {
   readonly tab: Tab;
@@ -19,10 +19,9 @@ export interface Tabs {
 
 export const firstTabs: Tabs = { tab: 'application', isChosen: false, isVisiting: false, task: '' };
 
-type View = HasLevels & { readonly tabs: Tabs };
+type View = { readonly tabs: Tabs };
 
 export function shownTab(view: View): Tab {
-  if (isOpen(view, 'preview')) return 'application';
   return view.tabs.isVisiting ? 'cluster' : view.tabs.tab;
 }
 
@@ -34,15 +33,18 @@ export function tabBeforePicture(
   view: View & {
     readonly lab: LabState | null | undefined;
     readonly isClusterExpected: boolean;
+    readonly isClusterSaved: boolean;
+    readonly draft: Draft | undefined;
   },
 ): Tab {
-  const { lab, isClusterExpected } = view;
-  return isClusterExpected || lab === undefined || lab?.phase === 'running' ? shownTab(view) : 'cluster';
+  const { lab, isClusterExpected, draft } = view;
+  const drawsFiles = draft !== undefined && (draft.isRequested === true || (lab === null && !view.isClusterSaved));
+  return drawsFiles || isClusterExpected || lab === undefined || lab?.phase === 'running' ? shownTab(view) : 'cluster';
 }
 
 export function shownFile(view: View & { readonly lesson: LessonStrip | undefined }): FileShape | undefined {
   const { tabs, lesson } = view;
-  return isOpen(view, 'preview') || tabs.isVisiting || tabs.leftFileIn === tabs.task ? undefined : lesson?.file;
+  return tabs.isVisiting || tabs.leftFileIn === tabs.task ? undefined : lesson?.file;
 }
 
 export function withChosenTab(tabs: Tabs, tab: Tab | 'file'): Tabs {
@@ -52,7 +54,7 @@ export function withChosenTab(tabs: Tabs, tab: Tab | 'file'): Tabs {
 
 /** True while the Application picture shows the cluster. */
 export function needsDiagram(view: View): boolean {
-  return !isOpen(view, 'preview') && shownTab(view) === 'application';
+  return shownTab(view) === 'application';
 }
 
 /** When the lesson ends, the tab returns that the user had before it. */

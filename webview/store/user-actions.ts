@@ -2,7 +2,7 @@
 import type { Problem } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { BookmarkRow, LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { Analogy, Micros, PacketOrder, SpanId } from '../../lab-cluster/index.ts';
-import type { FaultWish, ObjectCommand } from '../protocol.ts';
+import type { DraftAction, FaultWish, ObjectCommand } from '../protocol.ts';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
 
 /** An item of a menu, or a button. */
@@ -39,6 +39,7 @@ export interface UserActions {
   repairFault(id: number | 'all'): void;
   reportFault(id: number): void;
   takeFirstStep(): void;
+  actOnDraft(action: DraftAction): void;
   /** Lists a folder of etcd. */
   openKeys(prefix: string): void;
   lookAt(timeUs: Micros): void;

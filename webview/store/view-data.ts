@@ -39,8 +39,6 @@ export interface Application {
 }
 
 export interface ViewData extends StoredEditorState {
-  /** The extension still follows the files of a preview. Its level has the picture. */
-  readonly hasPreviewInEditor: boolean;
   readonly tabs: Tabs;
   readonly levels: readonly Level[];
   /** The last trial that had to give way to something newer. The ⋯ menu opens it again. */
@@ -127,7 +125,6 @@ export const live: Cursor = { at: 'live' };
 
 export const initialData: ViewData = {
   ...firstEditorState,
-  hasPreviewInEditor: false,
   tabs: firstTabs,
   levels: [],
   application: undefined,

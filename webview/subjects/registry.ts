@@ -3,15 +3,15 @@ import { cause } from './cause.ts';
 import { clusterNow } from './cluster-now.ts';
 import { clusterPast } from './cluster-past.ts';
 import { component } from './component.ts';
+import { draft } from './draft.ts';
 import { line } from './line.ts';
 import { object } from './object.ts';
 import { packet } from './packet.ts';
-import { preview } from './preview.ts';
 import { step } from './step.ts';
 import type { SceneKind, SelectionKind, SubjectKind } from './subject-kind.ts';
 
 /** What the picture can show. */
-const scenes = [clusterNow, clusterPast, step, packet, preview] as const;
+const scenes = [clusterNow, clusterPast, step, packet, draft] as const;
 
 /** What the user can select while the picture stays as it is. */
 const selections = [object, component, cause, line] as const;

@@ -1,5 +1,6 @@
 // Draws the application of a file and its neighbours in the cluster view, before it is applied. It starts no cluster.
 import { vscode } from '../../vscode.ts';
+import { filesSource } from '../../drafts/files-source.ts';
 import { manifestFiles } from '../../editor/manifests.ts';
 import { isFolder } from '../../editor/workspace-files.ts';
 import { showInformation } from '../../notifications.ts';
@@ -35,7 +36,6 @@ export const previewApplication = defineCommand({
     const document = uri instanceof vscode.Uri ? await vscode.workspace.openTextDocument(uri) : visible;
     if (document === undefined || vscode.languages.match(manifestFiles(), document) === 0)
       return void showInformation('Open a YAML file of the application that you want to see.');
-    const { ApplicationPreview, previewedFiles } = await import('../../cluster-panel/application-preview.ts');
-    app.clusterView.previews.begin(new ApplicationPreview(app, previewedFiles(app, document.uri.toString())));
+    app.drafts.preview(filesSource(app, [document], 'application'));
   },
 });

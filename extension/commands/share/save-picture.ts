@@ -17,13 +17,13 @@ const labels = {
 export const savePicture = defineCommand({
   id: 'kubelab.savePicture',
   title: 'Save Picture',
-  // A preview has a picture without a cluster.
+  // A draft has a picture without a cluster.
   needsCluster: false,
   picker: { name: 'share', hint: 'export the diagram as an SVG image' },
   async run({ clusterView, lab }, drawn) {
     // The view draws the pictures, and runs this command again with them.
     if (!Array.isArray(drawn)) {
-      if (lab.isRunning || clusterView.previews.isOpen) clusterView.askPicture();
+      if (lab.isRunning || clusterView.state.current.draft !== undefined) clusterView.askPicture();
       else void showInformation('There is no picture yet. Apply a manifest, or run “Kubelab: Preview Application”.');
       return;
     }

@@ -23,7 +23,7 @@ import { followLeftovers, leftoverLenses } from './leftover-row.ts';
 import { showActions } from './lens-menu.ts';
 import { LineMarks } from './line-marks.ts';
 import { LensRequests } from './lens-requests.ts';
-import { type Action, createAction, lensesOfRow, MORE_COMMAND, type Row } from './lens-row.ts';
+import { type Action, createAction, lensesOfEdit, lensesOfRow, MORE_COMMAND, type Row } from './lens-row.ts';
 import { applyAction, objectRow, type Presence, withPods } from './object-row.ts';
 import { shownRow } from './shown-row.ts';
 import { adoptNamesakes, followAppliedFiles } from '../../project/applied-files.ts';
@@ -112,6 +112,7 @@ class LensProvider implements vscode.CodeLensProvider {
       vscode.Disposable.from(addresses.onChange(() => this.#refresh())),
       vscode.Disposable.from(verdicts.onChange((objects) => this.#noteVerdicts(objects))),
       vscode.Disposable.from(app.secrecy.onChange(() => this.#requests.announce())),
+      vscode.Disposable.from(picture.panel.onLoad(this.#refresh), picture.panel.onLeave(this.#refresh)),
       vscode.Disposable.from(picture.shown.onPast(() => this.#requests.announce())),
     ];
   }
@@ -215,9 +216,11 @@ class LensProvider implements vscode.CodeLensProvider {
     const own = outlines.map(
       (outline, index) => [document.positionAt(outline.start).line, rowOf(outline, forecasts[index])] as const,
     );
-    return [...new Map([[0, emptyRow], ...own])].flatMap(([line, row]) =>
-      lensesAt(line, lensesOfRow(shownRow(this.#app, line === 0 ? { ...row, ...ofFile } : row))),
-    );
+    const view = { isViewVisible: this.#app.clusterView.isVisible };
+    return [...new Map([[0, emptyRow], ...own])].flatMap(([line, whole]) => {
+      const row = shownRow(this.#app, line === 0 ? { ...whole, ...ofFile } : whole);
+      return lensesAt(line, row.edit === undefined ? lensesOfRow(row) : lensesOfEdit(row, view));
+    });
   }
 
   #presenceOf(outline: ManifestOutline, namespace: string): Presence {

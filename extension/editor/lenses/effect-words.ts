@@ -1,4 +1,4 @@
-// Words the effects of an Apply for a CodeLens and its tooltip. Pure.
+// Words the effects of an Apply for a CodeLens and its tooltip, and for the card of a draft. Pure.
 import type { Effect, Forecast, KeepReason, Rejection } from '../../../lab-cluster/index.ts';
 import { counted, listed, upperFirst } from '../../../lab-cluster/base/text/phrases.ts';
 import type { FieldPath } from '../../../lab-cluster/manifests/validation/field-ranges.ts';
@@ -74,7 +74,8 @@ function endingsOf(objects: readonly Forecast[], hasWebhooks: boolean): readonly
   const rejection = objects.find((each) => each.rejection)?.rejection;
   if (rejection !== undefined) return rejectedEndings(rejection, hasWebhooks ? 'may' : 'will');
   const { obstacle, effects: stopped = [] } = objects.find((each) => each.obstacle) ?? {};
-  if (obstacle !== undefined && !hasWebhooks) return [`: ${obstacleWords(obstacle, stopped).texts[0]}`];
+  if (obstacle !== undefined && !hasWebhooks)
+    return [`: ${obstacleWords(obstacle, stopped).texts[0]}`, ': new pods will fail'];
   const all = merged(objects.flatMap(({ effects }) => effects));
   const [first, ...others] = all
     .filter(({ type }, index) => index === 0 || type !== 'changes')
@@ -85,7 +86,7 @@ function endingsOf(objects: readonly Forecast[], hasWebhooks: boolean): readonly
   return [`: ${[whole, ...others.map(([text]) => text)].join(', ')}`, `: ${gist}${others.length === 0 ? '' : ', …'}`];
 }
 
-function obstacleWords(obstacle: Obstacle, effects: readonly Effect[]): Words {
+export function obstacleWords(obstacle: Obstacle, effects: readonly Effect[]): Words {
   const [reason, note] = reasonOf(obstacle);
   // Some mistakes let a pod start, and only keep it from becoming ready.
   const fate = obstacle.type === 'mistake' ? 'will fail' : 'will not start';
@@ -106,7 +107,7 @@ function reasonOf(obstacle: Obstacle): readonly [reason: string, note: string] {
   ];
 }
 
-function rejectedEndings({ cause, subject }: Rejection, verb: 'will' | 'may'): readonly string[] {
+export function rejectedEndings({ cause, subject }: Rejection, verb: 'will' | 'may'): readonly string[] {
   if (cause === 'namespace') return [`: needs namespace ${subject} first`];
   const reason = {
     immutable: `the ${subject} cannot change`,
@@ -136,7 +137,7 @@ function merged(effects: readonly Effect[]): readonly Effect[] {
   });
 }
 
-function wordsOf(effect: Effect): Words {
+export function wordsOf(effect: Effect): Words {
   return (WORDS[effect.type] as (effect: Effect) => Words)(effect);
 }
 

@@ -1,5 +1,5 @@
-// Keeps the forecasts of each document while they hold, and asks the cluster for the others. It works only when the
-// editor requests CodeLenses, so a keystroke does not wait for it.
+// Keeps the forecasts of each document while they hold, and asks the cluster for the others. It works only when
+// CodeLenses or a draft ask for them, so a keystroke does not wait for it.
 import { vscode } from '../../vscode.ts';
 import type { ApplyForecast } from '../../../lab-cluster/index.ts';
 import type { App } from '../../app.ts';
@@ -18,13 +18,15 @@ interface Entry<T> {
 export class ForecastCache<T extends ApplyForecast> implements vscode.Disposable {
   readonly #app: App;
   readonly #onStale: () => void;
+  readonly #waitMs: number;
   #entries = new WeakMap<vscode.TextDocument, ReadonlyMap<string, Entry<T>>>();
   /** The editor does not request the CodeLenses of a hidden document, so each is reported only once. */
   readonly #reported = new WeakSet<vscode.TextDocument>();
   #changes = 0;
   readonly #subscriptions: vscode.Disposable;
 
-  constructor(app: App, onStale: () => void) {
+  constructor(app: App, onStale: () => void, { waitMs = WAIT_MS } = {}) {
+    this.#waitMs = waitMs;
     this.#app = app;
     this.#onStale = onStale;
     const { lab, store } = app;
@@ -80,7 +82,7 @@ export class ForecastCache<T extends ApplyForecast> implements vscode.Disposable
     if (entries.length === 0) return;
     const all = Promise.all(new Set(entries.flatMap(({ pending }) => pending ?? [])));
     const isLate = await new Promise<boolean>((resolve) => {
-      const timer = setTimeout(() => resolve(true), WAIT_MS);
+      const timer = setTimeout(() => resolve(true), this.#waitMs);
       void all.then(() => resolve(false)).finally(() => clearTimeout(timer));
     });
     if (isLate || !entries.every((entry) => this.#holds(entry))) void all.then(this.#onStale);

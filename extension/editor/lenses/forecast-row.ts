@@ -1,6 +1,6 @@
 // Adds to a row of CodeLenses how its text relates to the cluster, and what Apply would do. Only a text that runs keeps
 // its tick. Pure.
-import type { ApplyForecast, Relation } from '../../../lab-cluster/index.ts';
+import type { ApplyForecast, Forecast, Relation } from '../../../lab-cluster/index.ts';
 import { counted } from '../../../lab-cluster/base/text/phrases.ts';
 import { announcementOf } from './effect-words.ts';
 import type { Action, Row, State } from './lens-row.ts';
@@ -59,13 +59,27 @@ export function rowWithForecast(row: Row, forecast: ApplyForecast | undefined, c
   const whatIf = isAccepted ? context.whatIf : undefined;
   if (found !== undefined)
     return withWhatIf(
-      withDifference(announced, context.hasOtherValues === true ? OTHER_VALUES : found, context.diff),
+      withDifference(
+        { ...announced, edit: editOf(objects) },
+        context.hasOtherValues === true ? OTHER_VALUES : found,
+        context.diff,
+      ),
       whatIf,
     );
   const outdated = objects.reduce((sum, { outdatedPods }) => sum + outdatedPods, 0);
   if (!isGreen || outdated === 0) return announced;
   const text = `${counted(outdated, 'pod')} ${outdated === 1 ? 'runs' : 'run'} an older version`;
   return { ...announced, state: { ...state, mark: 'plain', text, gist: text } };
+}
+
+/** Whether the user's text has changed, and not only the cluster. The picture shows such a text as a draft. */
+export function isEdit({ relation }: Forecast): boolean {
+  return relation === 'edited' || relation === 'differs';
+}
+
+function editOf(objects: readonly Forecast[]): Row['edit'] {
+  if (!objects.some(isEdit) || objects.some(({ hasStandIns }) => hasStandIns)) return undefined;
+  return objects.some(({ rejection }) => rejection !== undefined) ? 'rejected' : 'accepted';
 }
 
 /** Diff would show nothing. */

@@ -11,6 +11,9 @@ const ROOM_CHARACTERS = 68;
 /** What fits between the side bar and the cluster view on a screen of 1366 px. VS Code cuts off the rest of a row. */
 const VISIBLE_CHARACTERS = 53;
 
+/** The row of an edit is never longer, so that all of it can be clicked. */
+const EDIT_CHARACTERS = 50;
+
 /** Its arguments are the title of the menu and the actions. */
 export const MORE_COMMAND = 'kubelab.showLensActions';
 
@@ -58,12 +61,14 @@ export interface Row {
   /** `Deployment web` */
   readonly subject: string;
   /** In the first line of a file with several objects. */
-  readonly applyFile?: Action;
+  readonly applyFile?: Action | undefined;
   readonly apply: Action | undefined;
   /** The effect of Apply, which follows its title. Each further text leaves out a detail. */
   readonly endings?: readonly string[];
   /** The same in sentences, which begin its tooltip. */
   readonly effects?: readonly string[];
+  /** For a text that the user has edited: what the server would say to it. */
+  readonly edit?: 'accepted' | 'rejected' | undefined;
   readonly state: State | undefined;
   /** What if?, for a text that differs from its object in the cluster. */
   readonly trial?: Action | undefined;
@@ -93,10 +98,39 @@ export function lensesOfRow(row: Row): readonly vscode.Command[] {
   }
 }
 
+/**
+ * The row of an edited manifest: `Apply | What if? | More…`. The card of the cluster view has the forecast, so the row
+ * names it only if Apply will be rejected, or if that view is hidden.
+ */
+export function lensesOfEdit(
+  row: Row,
+  { isViewVisible }: { readonly isViewVisible: boolean },
+): readonly vscode.Command[] {
+  const { applyFile, edit, endings = [] } = row;
+  const wordings = isViewVisible && edit === 'accepted' ? [''] : endings;
+  const whole: Row = { ...row, state: undefined, suggested: undefined, requests: [] };
+  // Apply File, and then What if?, give way to the forecast. The menu has both.
+  const withoutFile = { ...whole, applyFile: undefined, menu: [applyFile ?? [], row.menu].flat() };
+  const rows = [
+    ...wordings.flatMap((ending) => [whole, withoutFile].map((each) => ({ ...each, endings: [ending] }))),
+    ...wordings.map((ending) => ({ ...withoutFile, trial: undefined, endings: [ending] })),
+    { ...withoutFile, endings: [edit === 'rejected' ? ' will be rejected' : ''] },
+  ];
+  const choices = rows.map((each) => lensesWith(each, (detail) => detail !== 'title' || each.applyFile === undefined));
+  return choices.find((lenses) => widthOf(lenses) <= EDIT_CHARACTERS) ?? choices.at(-1) ?? [];
+}
+
 /** The row no longer says what Apply would do, and doesn't offer to try it. */
 export function withoutEffects({ state, trial, menu, ...row }: Row): Row {
   const others = menu.filter((action) => action !== trial);
-  return { ...row, endings: [], effects: [], state: state && { ...state, failure: undefined }, menu: others };
+  return {
+    ...row,
+    edit: undefined,
+    endings: [],
+    effects: [],
+    state: state && { ...state, failure: undefined },
+    menu: others,
+  };
 }
 
 function lensesWith(row: Row, has: (detail: (typeof DETAILS)[number]) => boolean): readonly vscode.Command[] {

@@ -1,6 +1,7 @@
 // Tests what the CodeLenses say about charts, overlays, Ingresses and large files that differ from the cluster.
 import { expect, test, vi } from 'vitest';
 import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
+import { draftOf } from '../../test/stand-in/draft.ts';
 import { configMapText, deploymentText, serviceText, together } from '../../test/manifests.ts';
 import { clicksLens, lensRowsOf } from '../../test/stand-in/lenses.ts';
 import { scenariosIn, withUser } from '../../test/stand-in/scenario.ts';
@@ -74,7 +75,7 @@ test('compares again in another timeline, where the same resourceVersion has oth
     await user.opens('paint.yaml');
     expect(await titles(user)).toContain('1 key');
     await user.call('goToBookmark', { id: left?.id ?? 0 });
-    expect(await titles(user)).toContain('differs');
+    expect(await titles(user)).toContain('Apply: changes colour');
   }));
 
 const oldIngress = `apiVersion: extensions/v1beta1
@@ -227,17 +228,17 @@ test.each([
   ['nginx:1.27\n          resources: { limits: { cpu: 100 } }', 'will not start: too much CPU'],
   ['nginx:1.27\n          envFrom: [{ secretRef: { name: login } }]', 'will fail: missing secret'],
   ['postgres:16', 'will fail'],
-  ['nginx:1.28\n          resources: { limits: { cpu: 100m } }', 'replaces 2 pods'],
+  ['nginx:1.28\n          resources: { limits: { cpu: 100m } }', 'replace the 2 pods'],
 ])('the forecast for the image %j says "%s", and the cluster agrees', (image, forecast) =>
   withUser({ files: { 'web.yaml': deploymentText('web', 2) }, settings }, async (user) => {
     await user.opens('web.yaml');
     await applies(user);
     await user.replaces('nginx:1.27', image);
-    expect(await titles(user)).toContain(forecast);
+    expect((await draftOf(user))?.forecast?.sentence).toContain(forecast);
     await applies(user);
     await user.call('skip', { ms: 60_000 });
     expect((await user.call('why', { object: 'deployments/default/web' }))?.verdict).toBe(
-      forecast.includes('will') ? 'broken' : 'works',
+      /will (?:not|fail)/.test(forecast) ? 'broken' : 'works',
     );
   }),
 );

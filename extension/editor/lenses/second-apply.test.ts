@@ -30,7 +30,8 @@ scenario(
     await user.replaces('green', 'red');
     await user.quietly(() => user.runs('resume'));
     await edits(user, '1.27', '1.277');
-    await clicksLens(user, 'edited');
+    user.answers('Diff');
+    await clicksLens(user, 'More…');
     await user.closesTab();
     await user.opens('shop.yaml');
     await applies(user);

@@ -6,11 +6,11 @@ import type { ProjectRequest } from '../../../lab-cluster/manifests/project/proj
 import type { App } from '../../app.ts';
 import { readUserImages } from '../../lab/user-images.ts';
 import { readSetting } from '../../settings.ts';
-import type { Previewed } from '../../cluster-panel/application-preview.ts';
+import type { DraftSource } from '../../drafts/draft-source.ts';
 import { folderTitle, MAX_FILE_LINKS } from '../file-names.ts';
 import { unsavedTexts } from '../uris.ts';
 
-export function createFolderDrawer({ lab, projects }: App, request: ProjectRequest): Previewed['draw'] {
+export function createFolderDrawer({ lab, projects }: App, request: ProjectRequest): DraftSource['draw'] {
   let previous: Diagram | undefined;
   return async (cluster) => {
     const { images } = await readUserImages();

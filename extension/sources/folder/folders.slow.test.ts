@@ -85,13 +85,13 @@ scenario(
     await user.answers('prod').runs('previewApplication', user.uri(''));
     await sends({ type: 'ready' });
     await user.waits(1);
-    const { title, diagram, files } = stateInPage(user).preview ?? {};
+    const { title, diagram, files } = stateInPage(user).draft ?? {};
     user.sees(
       `picture of ${title}`,
       diagram?.cards.map(({ key }) => key),
       files,
     );
-    await sends({ type: 'applyPreview' });
+    await sends({ type: 'actOnDraft', action: { type: 'apply' } });
     await user.waits(1);
     await user.runs('rehearse', user.uri(''));
     await user.writes('.kubelab/config.yaml', 'prefers: [dev]\n');

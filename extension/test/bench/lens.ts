@@ -34,7 +34,7 @@ async function measure(objects: number): Promise<object> {
   for (let count = 0; count < edits; count++) {
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
     const begun = await edit(document, true, 'value: one');
-    await spinUntil('the effect', async () => (await titles()).includes('$(play)\u00a0Apply: replaces 3 pods'));
+    await spinUntil('the effect', async () => (await titles()).includes('What if?'));
     lens.push(performance.now() - begun);
   }
   return { objects, diagnostics, lens };

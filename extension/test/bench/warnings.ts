@@ -8,7 +8,7 @@ export type Call = <M extends ManifestMethod>(
 ) => Promise<ManifestMethods[M]['result']>;
 
 /** CPU time counts all threads of the process, and does not depend on other programs. */
-interface Time {
+export interface Time {
   readonly ms: number;
   readonly cpuMs: number;
 }

@@ -13,12 +13,10 @@ export async function clusterPage(page: Page, tab: 'Application' | 'Architecture
   return frame;
 }
 
-/** A preview counts as the Application picture. */
 export async function showTab(view: Locator, name: 'Application' | 'Architecture'): Promise<void> {
   const tab = view.getByRole('tab', { name });
   // The tabs show only at the top level, and the replay of the first Apply can begin at any moment.
   const choose = async (): Promise<boolean> => {
-    if (name === 'Application' && (await view.locator('.clock-chip.files').isVisible())) return true;
     await view
       .locator('.crumb')
       .evaluateAll((crumbs) => crumbs[0]?.dispatchEvent(new MouseEvent('click', { bubbles: true })));

@@ -67,7 +67,7 @@ function loadLazyParts(): Promise<unknown> {
     import('../../ports/open-site.ts'),
     import('../../time/time-commands.ts'),
     import('../../tour/tour.ts'),
-    import('../../cluster-panel/application-preview.ts'),
+    import('../../commands/apply/apply-previewed.ts'),
   ]);
 }
 

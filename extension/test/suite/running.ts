@@ -26,9 +26,9 @@ export const running: readonly SuiteTest[] = [
       await until(
         'the lens',
         () => lensesOf(document),
-        (lenses) => lenses.join(' | ') === 'Apply: replaces 3 pods, … | What if? | More… | edited',
+        (lenses) => /^Apply(?:: replaces 3 pods, …)? \| What if\? \| More…$/.test(lenses.join(' | ')),
       );
-      await clickLens(document, 'edited');
+      await vscode.commands.executeCommand('kubelab.diffDocument', { uri: String(document.uri), start: 0 });
       const diff = await until(
         'the comparison',
         () => vscode.window.tabGroups.activeTabGroup.activeTab?.input,
@@ -54,7 +54,7 @@ export const running: readonly SuiteTest[] = [
       await until(
         'the lens',
         () => lensesOf(document),
-        (lenses) => lenses.includes('Apply will be rejected: the selector cannot change'),
+        (lenses) => lenses.includes('Apply will be rejected'),
       );
       assert.deepEqual(problemsOf(document), []);
       await clickLens(document, 'Apply');

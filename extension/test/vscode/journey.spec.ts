@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, type Frame, type Locator, type Page } from '@playwright/test';
-import { clusterView, pastBar } from '../drive/cluster-page.ts';
+import { card, clusterView, pastBar } from '../drive/cluster-page.ts';
 import { untilDrawn } from '../drive/drawn.ts';
 import { homePage } from '../drive/home.ts';
 import { lessonPage, press, untilText } from '../drive/lesson.ts';
@@ -104,9 +104,13 @@ async function takeTour(page: Page, shoot: () => Promise<void>): Promise<void> {
     await click(fix);
     await offers(page, 'Next Step', shoot);
   });
-  await test.step('after an edit, the CodeLens forecasts two more pods, and adds them', async () => {
+  await test.step('after an edit, the card forecasts two more pods, and the CodeLens adds them', async () => {
     await offers(page, 'Change the Number for Me', shoot);
-    const apply = codeLens(page, 'Apply: adds 2 pods').and(page.locator('a'));
+    await card(await clusterView(page), 'Apply will add 2 pods to web').waitFor();
+    await inSight(codeLens(page, /What\sif/).and(page.locator('a')));
+    const apply = codeLens(page, /^\s*Apply$/)
+      .and(page.locator('a'))
+      .first();
     await inSight(apply);
     await shoot();
     await click(apply);

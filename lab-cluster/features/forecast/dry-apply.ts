@@ -12,6 +12,7 @@ import { sortedJson, valueAt } from '../../clients/kubectl/values.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { DryRun } from '../../components/apiserver/frozen-write.ts';
 import { changedFields, fieldsBelow, fieldsInManifest } from './changed-fields.ts';
+import { changedValues, scalingOf } from './changed-values.ts';
 import { effectsOf } from './effects.ts';
 import type { Forecast, Relation } from './forecast-types.ts';
 import { Neighbours } from './neighbours.ts';
@@ -88,11 +89,15 @@ export class DryApply implements KubeApi {
             ? changedFields(before, after)
             : this.#regeneratedFields(after, ref?.plural ?? '');
       const obstacle = after && this.#obstacleOf(after, effects);
+      const fields = fieldsInManifest(changed, after, manifest);
+      const scaling = before && after && scalingOf(before, after, this.#around, this.#cluster.parts.kernel);
       return {
         ...facts,
         relation,
-        fields: fieldsInManifest(changed, after, manifest),
+        fields,
         effects,
+        ...(before && after && { values: changedValues(fields, manifest, { before, after }) }),
+        ...(scaling && { scaling }),
         ...(obstacle && { obstacle }),
       };
     }

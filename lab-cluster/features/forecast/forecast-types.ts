@@ -1,6 +1,7 @@
 // What Apply would do to an object, as plain data.
 import type { ManifestNames, ObjectRef } from '../../clients/kubectl/resources.ts';
 import type { FieldPath } from '../../manifests/validation/field-ranges.ts';
+import type { Scaling } from '../../pictures/draft/draft-types.ts';
 
 /** `fields` are those that cause the effect. */
 export type Effect =
@@ -62,6 +63,12 @@ export interface Rejection {
  */
 export type Relation = 'absent' | 'same' | 'edited' | 'drifted' | 'differs' | 'standIn' | 'random';
 
+/** A value is absent if it's long, isn't a single value, or may be a password. */
+export interface ChangedValue {
+  readonly from?: string;
+  readonly to?: string;
+}
+
 export interface Forecast {
   readonly names: ManifestNames;
   readonly ref: ObjectRef | undefined;
@@ -73,6 +80,9 @@ export interface Forecast {
   readonly hasStandIns: boolean;
   /** The fields of the manifest that differ. A removed field counts as its parent. */
   readonly fields: readonly FieldPath[];
+  /** One for each of `fields`, if the server would accept a change of a stored object. */
+  readonly values?: readonly ChangedValue[];
+  readonly scaling?: Scaling;
   /** The most important first. */
   readonly effects: readonly Effect[];
   readonly obstacle?: Obstacle;

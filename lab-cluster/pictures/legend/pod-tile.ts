@@ -19,6 +19,8 @@ export interface Tile {
   readonly isOld?: boolean | undefined;
   /** It gets ≈ on its corner. */
   readonly isAssumed?: boolean | undefined;
+  /** Apply would remove it. It has the slash of a stopping pod, but a dashed outline. */
+  readonly isRemoved?: boolean | undefined;
 }
 
 export const TILE = 22;
@@ -69,9 +71,9 @@ export function paintCell(pen: Pen, corner: Point, tile: Tile): void {
 /** Fills a square of any size. */
 export function paintTileIn(pen: Pen, box: Box, tile: Tile, prefix = 'kl'): void {
   if (box.width < MIN_LETTERED_SIZE) return paintCellIn(pen, box, tile);
-  const { look, state, isOld, isAssumed } = tile;
+  const { look, state, isOld, isAssumed, isRemoved } = tile;
   const radius = box.width * 0.27;
-  const glows = look !== undefined && state === 'ready' && !isOld && !pen.isGrey;
+  const glows = look !== undefined && state === 'ready' && !isOld && !isRemoved && !pen.isGrey;
   if (glows)
     pen.raw(
       `<rect ${placeOf(grown({ ...box, y: box.y + 1 }, 9))} fill="url(#${prefix}-glow${look.colour})" pointer-events="none"/>`,
@@ -80,7 +82,7 @@ export function paintTileIn(pen: Pen, box: Box, tile: Tile, prefix = 'kl'): void
   if (glows) pen.raw(`<rect ${placeOf(grown(box, -1))} rx="${short(radius - 1)}" fill="url(#${prefix}-gloss)"/>`);
   if (state === 'starting') pen.path(lowerHalf(grown(box, -1), radius - 1), { fill: 'starting', opacity: 0.45 });
   paintFace(pen, box, tile);
-  if (state === 'stopping') paintSlash(pen, grown(box, -2.5), 1.6);
+  if (state === 'stopping' || isRemoved) paintSlash(pen, grown(box, -2.5), 1.6);
   if (isAssumed) paintAssumedCorner(pen, { x: box.x + box.width, y: box.y }, 6);
 }
 
@@ -108,7 +110,7 @@ function paintCellIn(pen: Pen, box: Box, tile: Tile): void {
   const isSystem = look === undefined && state === 'ready';
   pen.rect(box, radius, isSystem ? { fill: 'quiet' } : { ...style, width: 1, dashes: style.dashes && '1.5 1.5' });
   if (state === 'starting') pen.path(lowerHalf(box, radius), { fill: 'starting' });
-  if (state === 'stopping') paintSlash(pen, grown(box, -1), 1);
+  if (state === 'stopping' || tile.isRemoved) paintSlash(pen, grown(box, -1), 1);
 }
 
 function lowerHalf({ x, y, width, height }: Box, radius: number): string {
@@ -121,8 +123,9 @@ function paintSlash(pen: Pen, { x, y, width, height }: Box, strokeWidth: number)
   pen.path(`M${pair({ x, y: y + height })}l${pair({ x: width, y: -height })}`, { stroke: 'edge', width: strokeWidth });
 }
 
-function formOf({ look, state, isOld }: Tile): { readonly style: Style; readonly ink: Ink } {
+function formOf({ look, state, isOld, isRemoved }: Tile): { readonly style: Style; readonly ink: Ink } {
   const hue = look?.colour ?? 0;
+  if (isRemoved) return { style: { fill: 'greyTile', stroke: 'edge', dashes: '3 2.5' }, ink: 'muted' };
   if (state === 'planned') return { style: { fill: 'paper', stroke: `line${hue}`, dashes: '3 2.5' }, ink: 'text' };
   if (state === 'none') return { style: { fill: 'paper', stroke: 'edge', dashes: '3 2.5' }, ink: 'muted' };
   if (state === 'ready') {

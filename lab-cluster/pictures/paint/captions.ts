@@ -7,6 +7,7 @@ import { most } from '../layout/lists.ts';
 import type { Box, PlacedCard, Point } from '../layout-types.ts';
 import { isCall } from '../line-key.ts';
 import { muted } from './card-pieces.ts';
+import { changesBeside } from './changes.ts';
 import { boxAt, centreOf, contains, distance, pair, type Path, pieceOf, segmentsOf, towards } from './geometry.ts';
 import type { ShownLine } from './lines.ts';
 import type { Paper } from './free-space.ts';
@@ -246,6 +247,23 @@ function spotsOverWorkload(width: number, pill: Box, workload: Box): readonly Bo
   return [16, 26, 33].flatMap((rise) => [pill.x, workload.x + 12].map((x) => boxAt(x, workload.y - rise, width, 12)));
 }
 
+/** The changes of a draft that have no place inside their card. */
+export function changeParts(situation: Situation, paper: Paper): readonly Part[] {
+  return situation.layout.cards.flatMap((box) => {
+    const card = situation.cards.get(box.key);
+    if (card?.changes === undefined || situation.filteredOut.has(card.key)) return [];
+    return changesBeside(card, box).flatMap((wordings, index) => {
+      for (const runs of wordings) {
+        const width = widthOf(situation.measure, runs);
+        const spots = [box, grown(box, 0, 19)].flatMap((around) => spotsAround(around, width, 14));
+        const parts = textPart(situation, paper, `change ${card.key} ${index}`, runs, spots);
+        if (parts.length > 0) return parts;
+      }
+      return [];
+    });
+  });
+}
+
 export function presenceParts(situation: Situation, paper: Paper): readonly Part[] {
   return situation.layout.cards.flatMap((box) => {
     const card = situation.cards.get(box.key);
@@ -264,7 +282,9 @@ function presenceWords({ diagram, linesTo, layout, placed, traffic }: Situation,
   if (card.presence === 'missing') {
     const isUncalled =
       diagram.source === 'cluster' &&
-      linesTo.get(card.key)?.every(({ key, evidence }) => evidence === 'named' && !traffic?.[key]?.total);
+      linesTo
+        .get(card.key)
+        ?.every(({ key, evidence, draft }) => !draft && evidence === 'named' && !traffic?.[key]?.total);
     return [
       ...(isUncalled && card.role === 'service' ? [`no such ${card.kind}, never called`] : []),
       `no such ${card.kind}`,
@@ -272,8 +292,6 @@ function presenceWords({ diagram, linesTo, layout, placed, traffic }: Situation,
   }
   if (layout.level === 'names') return [];
   if (card.presence === 'elsewhere') return ['not in these files'];
-  if (diagram.source === 'files' && card.presence === 'exists' && card.role === 'workload')
-    return ['already in the cluster'];
   const box = placed.get(card.key);
   return card.kind === 'Pod' && box?.form === 'row' && box.height < DESCRIBED.row ? ['Pod'] : [];
 }

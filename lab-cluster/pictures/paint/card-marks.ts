@@ -4,6 +4,8 @@ import { grown } from '../layout/boxes.ts';
 import { CARD, FENCE, hasFence, ROW, TAG_RISE } from '../layout/card-sizes.ts';
 import type { Box, PlacedCard } from '../layout-types.ts';
 import { paintStateMark } from '../legend/state-marks.ts';
+import { tagText } from './card-words.ts';
+import { DRAFT_DASHES } from './changes.ts';
 import { boxAt, centreOf } from './geometry.ts';
 import type { Pen } from './pen.ts';
 import type { Situation } from './situation.ts';
@@ -43,21 +45,23 @@ export function paintMarks(pen: Pen, situation: Situation, card: Card, box: Plac
   let x = right - widths.reduce((sum, width) => sum + width + GAP, -GAP);
   for (const [index, tag] of tags.entries()) {
     const pill = boxAt(x, y, widths[index] ?? HEIGHT, HEIGHT);
-    const isBad = situation.problems.some(({ object }) => object === tag.key);
+    const isBad = situation.problems.some(({ object, isPlanned }) => !isPlanned && object === tag.key);
     const others = index === tags.length - 1 ? card.tags.slice(tags.length).map(({ text }) => `; also ${text}`) : [];
     pen.target(
       {
         kind: 'tag',
         key: tag.key,
-        label: `${KINDS[tag.role]} ${tag.key.split('/').at(-1)}: ${tag.text}${others.join('')}`,
+        label: `${KINDS[tag.role]} ${tag.key.split('/').at(-1)}: ${tagText(tag)}${others.join('')}`,
         box: pill,
       },
       () => {
         pen.hitArea(pill);
         const isSelected = situation.selected === tag.key;
+        const usual = tag.draft === undefined ? 'quiet' : 'link';
         pen.rect(pill, HEIGHT / 2, {
           fill: 'paper',
-          stroke: isSelected ? 'strong' : isBad ? 'bad' : 'quiet',
+          stroke: isSelected ? 'strong' : isBad ? 'bad' : usual,
+          dashes: tag.draft === 'added' ? DRAFT_DASHES : undefined,
           width: isSelected ? 2 : 1,
         });
         const hasText = pill.width > HEIGHT;

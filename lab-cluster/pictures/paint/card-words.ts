@@ -1,8 +1,9 @@
 // What cards and pods say in their hover and to a screen reader.
 import { upperFirst } from '../../base/text/phrases.ts';
-import type { Card, PodTile, WorkloadFacts } from '../diagram-types.ts';
+import type { Card, PodTile, Tag, WorkloadFacts } from '../diagram-types.ts';
 import { callersText } from '../layout/card-sizes.ts';
 import { stateWords } from '../legend/states.ts';
+import { changeText } from './changes.ts';
 import { problemState, type Situation } from './situation.ts';
 
 const PRESENCE = { exists: '', planned: 'not applied yet', missing: 'does not exist', elsewhere: 'not in these files' };
@@ -25,6 +26,7 @@ export function cardLines(situation: Situation, card: Card): readonly string[] {
     callers === undefined ? '' : callersText(callers),
     labels.length === 0 ? '' : `${card.role === 'service' ? 'selects' : 'labels'} ${labels.join(', ')}`,
     ...(card.images ?? []).map((image) => `image ${image}`),
+    ...(card.changes ?? []).map(changeText),
     ...(situation.problemsOf.get(card.key) ?? []).map(
       (problem) => `${upperFirst(problemState(situation, problem))}: ${problem.title}`,
     ),
@@ -40,7 +42,16 @@ export function readyCount(count: string): string {
   return /^\d+\/\d+$/.test(count) ? `${count} ready` : count;
 }
 
-export function podLabel({ name, state, isOld, note }: PodTile): string {
-  const facts = new Set([state, isOld && !note.startsWith('old') ? 'old version' : '', note]);
+export function tagText({ text, draft }: Tag): string {
+  return draft === undefined ? text : `${text} (not applied yet)`;
+}
+
+export function podLabel({ name, state, isOld, isRemoved, note }: PodTile): string {
+  const facts = new Set([
+    state,
+    isOld && !note.startsWith('old') ? 'old version' : '',
+    note,
+    isRemoved ? 'Apply would remove it' : '',
+  ]);
   return `Pod ${name}: ${[...facts].filter((fact) => fact !== '').join(', ')}`;
 }

@@ -5,7 +5,8 @@ import { CARD, FENCE, hasFence } from '../layout/card-sizes.ts';
 import type { PlacedCard } from '../layout-types.ts';
 import { ABSENT, paintShape, type Shape, shapeOf } from '../legend/shapes.ts';
 import { isMarkedElsewhere, paintFence, paintMarks } from './card-marks.ts';
-import { cardLines } from './card-words.ts';
+import { cardLines, tagText } from './card-words.ts';
+import { DRAFT_DASHES } from './changes.ts';
 import { createMemory } from './memory.ts';
 import { paintObjectCard } from './object-card.ts';
 import { Pen, type Style } from './pen.ts';
@@ -28,7 +29,8 @@ function inputsOf(situation: Situation, card: Card): readonly unknown[] {
   const inputs: unknown[] = [card, layout, measure, diagram.source, isSelected ? selected : ''];
   inputs.push(situation.filteredOut.has(card.key), isMarkedElsewhere(situation, card));
   for (const problem of problemsOf.get(card.key) ?? []) inputs.push(problem, problemState(situation, problem));
-  for (const tag of card.tags) inputs.push(problems.some(({ object }) => object === tag.key));
+  for (const tag of card.tags) inputs.push(problems.some(({ object, isPlanned }) => !isPlanned && object === tag.key));
+  if (card.changes) inputs.push(...problems.filter(({ object }) => object === card.key));
   for (const line of (card.role === 'service' ? linesFrom : linesTo).get(card.key) ?? []) {
     if (line.role === 'selects') inputs.push(line, ...(problemsOnLine.get(line.key) ?? []));
   }
@@ -55,11 +57,9 @@ function paintCard(situation: Situation, card: Card, box: PlacedCard): Part {
     else paintWorkload(pen, { situation, card, facts: card.workload, box });
   });
   paintMarks(pen, situation, card, box);
-  const label = [
-    ...lines,
-    ...card.tags.map((tag) => tag.text),
-    ...(card.assumed.length > 0 ? ['partly assumed'] : []),
-  ].join(', ');
+  const label = [...lines, ...card.tags.map(tagText), ...(card.assumed.length > 0 ? ['partly assumed'] : [])].join(
+    ', ',
+  );
   return pen.part({ key: `card ${card.key}`, role: 'card', label, object: card.key });
 }
 
@@ -83,7 +83,9 @@ function usualBody({ diagram }: Situation, card: Card, box: PlacedCard): Style {
   const hue = hueOf(card);
   if (card.presence === 'missing') return ABSENT;
   if (card.presence === 'elsewhere') return { ...ABSENT, dashes: '1.5 2.5' };
-  if (box.form === 'small-pill') return { fill: 'paper', stroke: `line${hue}`, width: 1.5 };
+  // Beside the objects of a cluster, a planned one must stand out. In a picture of files alone, all are planned.
+  const dashes = card.presence === 'planned' && diagram.source === 'cluster' ? DRAFT_DASHES : undefined;
+  if (box.form === 'small-pill' || dashes) return { fill: 'paper', stroke: `line${hue}`, width: 1.5, dashes };
   if (card.presence === 'planned' || (diagram.source === 'files' && card.role === 'outside'))
     return { fill: 'paper', stroke: `line${hue}` };
   if (card.workload?.trouble) return { fill: 'raised', stroke: 'edge' };

@@ -66,6 +66,7 @@ export function crossParts(situation: Situation, crosses: readonly Cross[]): rea
       { hover: together.map((cross) => cross.problem.sentence).join('\n'), data: ['problem', problem.key] },
       () => {
         pen.hitArea(around(at, radius));
+        if (problem.isPlanned) return paintPlannedCross(pen, at, radius);
         if (state === 'failing')
           pen.rect(around(at, radius + (radius > 8 ? 6 : 3)), 16, { fill: 'badHalo', opacity: 0.25 });
         if (radius > 8) pen.rect(around(at, radius + 2), 12, { fill: 'paper' });
@@ -73,7 +74,12 @@ export function crossParts(situation: Situation, crosses: readonly Cross[]): rea
       },
     );
     pen.solids.push(around(at, radius));
-    const label = `${upperFirst(state)}: ${together.map((cross) => cross.problem.title).join(' ')}`;
+    const label = `${problem.isPlanned ? 'After Apply' : upperFirst(state)}: ${together.map((cross) => cross.problem.title).join(' ')}`;
     return [pen.part({ key: `cross ${problem.key}`, role: 'cross', label, problem: problem.key })];
   });
+}
+
+function paintPlannedCross(pen: Pen, at: Point, radius: number): void {
+  pen.disc(at, radius, { fill: 'paper', stroke: 'bad', width: 1.8, dashes: '3.5 2.5' });
+  pen.icon('cross', at, 'bad', { size: radius * 1.4, width: 2.2 });
 }

@@ -14,7 +14,9 @@ export function framePart(situation: Situation, frame: Frame): Part {
   // A namespace that could not grow has a second frame.
   const earlier = situation.layout.frames.filter((other) => other.namespace === namespace).indexOf(frame);
   const pen = new Pen(situation.measure);
-  const crosses = isFolded ? situation.problems.filter((problem) => problem.namespace === namespace) : [];
+  const crosses = isFolded
+    ? situation.problems.filter((problem) => problem.namespace === namespace && !problem.isPlanned)
+    : [];
   const hidden = crosses.filter(({ isUncounted }) => !isUncounted).length;
   const stroke = crosses.length > 0 ? 'bad' : isFolded || situation.diagram.source === 'files' ? 'quiet' : 'hairline';
   pen.rect(frame, isFolded ? 9 : 14, { fill: 'frame', stroke });

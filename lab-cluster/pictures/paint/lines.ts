@@ -3,6 +3,7 @@ import type { Line } from '../diagram-types.ts';
 import { listsBy, most } from '../layout/lists.ts';
 import type { Point, RoutedLine } from '../layout-types.ts';
 import { isCall } from '../line-key.ts';
+import { DRAFT_DASHES } from './changes.ts';
 import {
   around,
   boxesAlong,
@@ -35,7 +36,7 @@ export interface ShownLine {
   /** The route, up to its fork if it has branches. */
   readonly trunk: Path;
   /** Each begins on the trunk, and ends at the row of a pod. */
-  readonly branches: readonly { readonly pod: string; readonly path: Path }[];
+  readonly branches: readonly { readonly pod: string; readonly path: Path; readonly isPlanned: boolean }[];
   /** How far it runs together with other lines of its caller. */
   readonly shared: number;
   /** From this distance on it is red, because its requests fail or its Service leads nowhere. */
@@ -61,6 +62,8 @@ const VERBS = {
   needs: 'needs',
   owns: 'owns',
 };
+
+const DRAFT_WORDS = { added: 'Apply would add this link', removed: 'Apply would remove this link' };
 
 const rememberedPart = createMemory<Part>();
 const rememberedLength = createMemory<number>();
@@ -130,10 +133,14 @@ function redStart(situation: Situation, line: Line, { points }: RoutedLine, shar
   if (!isCall(line)) return undefined;
   if (failsAlways(situation, line)) return Math.max(0, shared - 14);
   const onward = situation.linesFrom.get(line.to)?.filter(({ role }) => role === 'selects') ?? [];
-  const isDeadEnd = onward.length > 0 && onward.every(({ key }) => situation.problemsOnLine.has(key));
+  const isDeadEnd = onward.length > 0 && onward.every(({ key }) => isBrokenNow(situation, key));
   const start = Math.max(shared, lengthOf(points.slice(0, -1))) - 18;
   const { total = 0, failed = 0 } = situation.traffic?.[line.key] ?? {};
   return isDeadEnd && start > 0 && (total === 0 || failed > 0) ? start : undefined;
+}
+
+function isBrokenNow({ problemsOnLine }: Situation, line: string): boolean {
+  return problemsOnLine.get(line)?.some(({ isPlanned }) => !isPlanned) === true;
 }
 
 /**
@@ -166,6 +173,7 @@ function forked(situation: Situation, line: Line, route: RoutedLine): Pick<Shown
   const [fork, start] = [towards(end, before, reach), towards(end, before, reach + 7)];
   const branches = rows.map(({ pod, y }) => ({
     pod: pod.key,
+    isPlanned: pod.state === 'planned' && situation.diagram.source === 'cluster',
     path: Math.abs(y - end.y) < 1 ? [start, end] : [start, fork, { x: fork.x, y }, { x: end.x, y }],
   }));
   return { trunk: [...route.points.slice(0, -1), start], branches };
@@ -184,6 +192,7 @@ export function linePart(situation: Situation, shown: ShownLine): Part {
     redFrom,
     ink,
     isBroken,
+    isBrokenNow(situation, line.key),
     isGrey,
   ];
   const forks = branches.map(({ pod, path }) => `${pod} ${path.map(pair).join()}`);
@@ -200,23 +209,31 @@ function paintLine(situation: Situation, shown: ShownLine): Part {
   const draw = (start: number, end: number, stroke: Stroke): void =>
     paintStretch(pen, shown, start, end, stroke, hasTip && end >= length);
   const names = [line.from, line.to].map((key) => situation.cards.get(key)?.name ?? '');
-  pen.group({ hover: [`${names[0]} ${VERBS[line.role]} ${names[1]}`, line.label].join('\n').trim() }, () => {
-    if (isBroken) {
-      const cut = distanceTo(route.points, shown.breakAt);
-      const from = shared >= cut ? 0 : Math.max(0, shared - 10);
-      draw(0, from, own);
-      draw(from, Math.min(cut, length - 0.1), red);
-      paintStretch(pen, shown, cut + 10, length, UNUSED, false);
-    } else {
-      const tail = shown.redFrom ?? length;
-      draw(0, tail, own);
-      draw(tail, length, red);
-    }
-    for (const { path } of branches) {
-      if (isBroken) pen.path(rounded(path, 7), UNUSED);
-      else paintArrow(pen, path, own, 7);
-    }
-  });
+  pen.group(
+    {
+      hover: [`${names[0]} ${VERBS[line.role]} ${names[1]}`, line.label, line.draft ? DRAFT_WORDS[line.draft] : '']
+        .filter(Boolean)
+        .join('\n')
+        .trim(),
+    },
+    () => {
+      if (isBroken) {
+        const cut = distanceTo(route.points, shown.breakAt);
+        const from = shared >= cut ? 0 : Math.max(0, shared - 10);
+        draw(0, from, own);
+        draw(from, Math.min(cut, length - 0.1), isBrokenNow(situation, line.key) ? red : own);
+        paintStretch(pen, shown, cut + 10, length, UNUSED, false);
+      } else {
+        const tail = shown.redFrom ?? length;
+        draw(0, tail, own);
+        draw(tail, length, red);
+      }
+      for (const { path, isPlanned } of branches) {
+        if (isBroken) pen.path(rounded(path, 7), UNUSED);
+        else paintArrow(pen, path, isPlanned ? { ...own, dashes: DRAFT_DASHES } : own, 7);
+      }
+    },
+  );
   pen.solids.push(...[trunk, ...branches.map(({ path }) => path)].flatMap((path) => boxesAlong(path, 1)));
   return pen.part({ key: `line ${line.key}`, role: 'line' });
 }
@@ -227,6 +244,8 @@ export function failsAlways({ traffic }: Situation, line: Line): boolean {
 }
 
 function strokeOf(situation: Situation, { line, ink }: ShownLine): Stroke {
+  if (line.draft === 'removed' && !situation.problemsOnLine.has(line.key)) return UNUSED;
+  if (line.draft === 'added') return { stroke: ink, width: 1.5, dashes: DRAFT_DASHES };
   const isEmpty =
     line.role === 'selects' && line.endpoints?.length === 0 && situation.cards.get(line.to)?.presence === 'exists';
   const leadsNowhere = line.role !== 'calls' && (line.isBroken || situation.cards.get(line.to)?.presence === 'missing');

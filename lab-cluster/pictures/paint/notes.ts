@@ -53,7 +53,9 @@ export function notesOf(situation: Situation, paper: Paper, crosses: readonly Cr
 }
 
 function placedNotes(situation: Situation, paper: Paper, crosses: readonly Cross[]): Notes {
-  const { problems, isSaved } = situation;
+  const { isSaved } = situation;
+  // A note would look as if it had happened. The card tells of a planned problem.
+  const problems = situation.problems.filter(({ isPlanned }) => !isPlanned || isSaved);
   const crossOf = new Map(crosses.map((cross) => [cross.problem, cross]));
   const wanted = isSaved ? problems : problems.filter((problem) => crossOf.has(problem)).slice(0, MAX_NOTES);
   const pointedAt = new Map<string, Point>();

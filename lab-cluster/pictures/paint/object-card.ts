@@ -1,5 +1,5 @@
 // The inside of the cards that have no pods: Outside, routes, Services, data and custom objects.
-import type { Card } from '../diagram-types.ts';
+import type { Card, ValueChange } from '../diagram-types.ts';
 import type { Measure, PlacedCard } from '../layout-types.ts';
 import { rightOf } from '../layout/boxes.ts';
 import {
@@ -16,6 +16,7 @@ import {
 import { shapeOf, textArea } from '../legend/shapes.ts';
 import { fittedName, shortKind } from '../legend/short-names.ts';
 import { CHIP_PADDING, muted, paintChip, paintHead } from './card-pieces.ts';
+import { changeOf, changeRuns } from './changes.ts';
 import { boxAt, centreOf } from './geometry.ts';
 import { iconOf } from './icons.ts';
 import type { Ink } from './inks.ts';
@@ -135,6 +136,8 @@ function paintLargePill(pen: Pen, situation: Situation, card: Card, box: PlacedC
 
 function paintSelector(pen: Pen, situation: Situation, card: Card, box: PlacedCard): void {
   const { x, y } = centreOf(box);
+  const change = changeOf(card, 'selector');
+  if (change !== undefined) return paintNewSelector(pen, situation, card, box, change);
   const problems = situation.problemsOf.get(card.key) ?? [];
   const wrong = problems.find(({ path }) => path.includes('selector'));
   const text =
@@ -158,4 +161,16 @@ function paintSelector(pen: Pen, situation: Situation, card: Card, box: PlacedCa
     left + width + 3,
     y + 18,
   );
+}
+
+function paintNewSelector(pen: Pen, { problems }: Situation, card: Card, box: PlacedCard, change: ValueChange): void {
+  const { x, y } = centreOf(box);
+  const isWrong = problems.some(
+    ({ object, path, isPlanned }) => isPlanned && object === card.key && path.includes('selector'),
+  );
+  const wordings = changeRuns(change, isWrong ? 'badText' : 'link');
+  const room = box.width - 26 - 2 * CHIP_PADDING;
+  const whole = firstThatFits(pen.measure, wordings, room);
+  const runs = whole.length > 0 ? whole : shortened(pen.measure, wordings.at(-1) ?? [], room);
+  paintChip(pen, runs, x - widthOf(pen.measure, runs) / 2 - CHIP_PADDING, y + 18, isWrong ? 'badLabel' : 'label');
 }

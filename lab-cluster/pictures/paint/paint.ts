@@ -1,7 +1,7 @@
 // Paints a scene as parts of pure SVG, for the view and for saved files. An unchanged part has unchanged markup.
 import { boundsOf, grown } from '../layout/boxes.ts';
 import { beadParts } from './beads.ts';
-import { callerParts, presenceParts, rateParts, serviceNameParts, settingParts } from './captions.ts';
+import { callerParts, changeParts, presenceParts, rateParts, serviceNameParts, settingParts } from './captions.ts';
 import { cardPart } from './card.ts';
 import { crossesOf, crossParts } from './crosses.ts';
 import { framePart } from './frame.ts';
@@ -38,8 +38,8 @@ export function paint(scene: Scene): readonly Part[] {
     ...ground,
     ...(pointedAt.size === 0 ? plainLines : lines.map((line) => linePart(situation, redBackTo(line, pointedAt)))),
   ];
-  const captions = [callerParts, rateParts, serviceNameParts, presenceParts, settingParts].flatMap((partsOf) =>
-    partsOf(situation, paper),
+  const captions = [changeParts, callerParts, rateParts, serviceNameParts, presenceParts, settingParts].flatMap(
+    (partsOf) => partsOf(situation, paper),
   );
   const lit = litParts(situation, cards, lines);
   return [...below, ...beadParts(situation, lines), ...cards, ...lit, ...captions, ...notes, ...marks];

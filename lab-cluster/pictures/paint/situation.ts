@@ -19,7 +19,7 @@ export interface Situation extends Scene {
   /** The current one comes first. A drill has none. */
   readonly problems: readonly Problem[];
   readonly problemsOnLine: ReadonlyMap<string | undefined, readonly Problem[]>;
-  /** The problems of each card and tag that has a red outline. */
+  /** The problems of each card and tag that has a red outline. A planned problem gives none. */
   readonly problemsOf: ReadonlyMap<string | undefined, readonly Problem[]>;
   /**
    * The lines that lead to the current problem, or else the calls of the selected card. Other calls fade, if there are
@@ -51,7 +51,10 @@ export function situationOf(scene: Scene): Situation {
     linesTo,
     problems,
     problemsOnLine: listsBy(problems, (problem) => problem.line),
-    problemsOf: listsBy(problems, (problem) => blamed(problem, lines.get(problem.line ?? ''), cards)),
+    problemsOf: listsBy(
+      problems.filter(({ isPlanned }) => !isPlanned),
+      (problem) => blamed(problem, lines.get(problem.line ?? ''), cards),
+    ),
     related: current ? linesLeadingTo(current, lines, linesTo) : callsOf(scene.selected ?? '', diagram.lines),
     filteredOut: new Set(
       diagram.cards.filter((card) => !matchesFilter(card, scene.filter ?? '')).map((card) => card.key),

@@ -8,6 +8,7 @@ import { stateWords } from '../legend/states.ts';
 import { stateInk } from '../legend/tones.ts';
 import { CHIP_PADDING, muted, nameRuns, paintChip, paintHead } from './card-pieces.ts';
 import { podLabel, readyCount, statusWords } from './card-words.ts';
+import { changeOf, changeRuns, newValue } from './changes.ts';
 import { boxAt } from './geometry.ts';
 import type { Ink } from './inks.ts';
 import type { Pen } from './pen.ts';
@@ -58,7 +59,7 @@ export function podRows(
 /** Keeps the order. Without room for all, the selected and the failing pods stay. */
 function chosenPods({ selected }: Situation, pods: readonly PodTile[], room: number): readonly PodTile[] {
   if (pods.length <= room) return pods;
-  const rank = (pod: PodTile): number => (pod.key === selected ? 0 : RANKS[pod.state]);
+  const rank = (pod: PodTile): number => (pod.key === selected || pod.isRemoved ? 0 : RANKS[pod.state]);
   const kept = new Set([...pods].sort((a, b) => rank(a) - rank(b)).slice(0, room));
   return pods.filter((pod) => kept.has(pod));
 }
@@ -114,7 +115,8 @@ function countsOf(facts: WorkloadFacts): readonly string[] {
 function inkOf({ assumed }: Card, { trouble, pods, count }: WorkloadFacts): Ink {
   if (trouble !== undefined) return stateInk(trouble);
   const [ready, wanted] = count.split('/');
-  const isReady = ready === wanted && pods.length > 0 && pods.every(({ state }) => state === 'ready');
+  const existing = pods.filter(({ state }) => state !== 'planned');
+  const isReady = ready === wanted && existing.length > 0 && existing.every(({ state }) => state === 'ready');
   return isReady && assumed.length === 0 ? stateInk('ready') : 'muted';
 }
 
@@ -162,7 +164,7 @@ function paintTiles(pen: Pen, workload: Workload): void {
   paintHead(pen, card, boxAt(box.x + 9, box.y + 3, box.width - 19, 23), { iconInk: `line${hueOf(card)}`, asides });
   if (!isDescribed) return;
   const image = shortened(pen.measure, muted(hasBoth ? kindAndImage(card) : imageText(card)), box.width - 18);
-  pen.field('images', () => pen.text(image, box.x + 10, box.y + 33));
+  pen.field('images', () => pen.text(newImage(pen, card, box.width - 18) ?? image, box.x + 10, box.y + 33));
 }
 
 /** Longest first: `3/3 pods ready`, `3/3 ready`. */
@@ -251,7 +253,8 @@ function paintPodRows(pen: Pen, workload: Workload): void {
     size: 13,
     asides: [muted(card.kind)],
   });
-  pen.field('images', () => pen.text(imageRuns(pen, card, right - left), left, box.y + 37));
+  const image = newImage(pen, card, right - left) ?? imageRuns(pen, card, right - left);
+  pen.field('images', () => pen.text(image, left, box.y + 37));
   const rows = podRows(situation, facts, box);
   for (const row of rows) paintPodRow(pen, workload, row.pod, row.y);
   if (rows.length === 0) {
@@ -259,10 +262,12 @@ function paintPodRows(pen: Pen, workload: Workload): void {
     paintTile(pen, { x: box.x + 9, y: middle - TILE / 2 }, { look: card.look, state: 'none' });
     pen.text(shortened(pen.measure, muted('no pods'), box.width - 47), box.x + 37, middle);
   }
-  const statuses = footStatuses(card, facts);
+  const replicas = changeOf(card, 'replicas');
+  const statuses = replicas !== undefined && facts.trouble === undefined ? [] : footStatuses(card, facts);
   const fitting = firstThatFits(pen.measure, statuses, right - left - widthOf(pen.measure, muted(facts.count)) - 8);
   const status = fitting.length > 0 ? fitting : (statuses.at(-1) ?? []);
-  const count = firstThatFits(pen.measure, podCounts(card, facts), right - left - widthOf(pen.measure, status) - 8);
+  const counts = podCounts(card, facts).map((runs) => (replicas ? [...runs, newValue(replicas.to)] : runs));
+  const count = firstThatFits(pen.measure, counts, right - left - widthOf(pen.measure, status) - 8);
   const start =
     left + 8 + pen.text(count.length > 0 ? count : shortened(pen.measure, muted(facts.count), right - left), left, y);
   const others = facts.pods.filter((pod) => !rows.some((row) => row.pod === pod));
@@ -287,6 +292,15 @@ function footStatuses(card: Card, facts: WorkloadFacts): readonly (readonly Run[
   if (trouble === undefined) return [muted(status || (card.facts[0] ?? ''))];
   const texts = statusWords(facts).toSpliced(1, 0, ...(podCount > 0 ? [status] : []));
   return texts.map((text) => [{ text, ink: stateInk(trouble) }]);
+}
+
+/** Undefined unless a draft changes the image. */
+function newImage({ measure }: Pen, card: Card, width: number): readonly Run[] | undefined {
+  const change = changeOf(card, 'image');
+  if (change === undefined) return undefined;
+  const wordings = changeRuns(change);
+  const whole = firstThatFits(measure, wordings, width);
+  return whole.length > 0 ? whole : shortened(measure, wordings.at(-1) ?? [], width);
 }
 
 function imageRuns({ measure }: Pen, card: Card, width: number): readonly Run[] {
@@ -321,7 +335,10 @@ function paintPodRow(pen: Pen, workload: Workload, pod: PodTile, y: number): voi
         ? paintLabel(pen, workload, pod, boxAt(right - room, y, room, 0))
         : pen.text(noteBeside(pen, notes, names, right - left - 6), right, y, 'end');
     const width = right - left - (used && used + 6);
-    const name = firstThatFits(pen.measure, [[...POD, ...(names[0] ?? [])], ...names], width);
+    // Kubernetes makes up the end of the name when it creates the pod.
+    const isUnnamed = pod.state === 'planned' && pod.name.endsWith('…') && situation.diagram.source === 'cluster';
+    const wordings = isUnnamed ? [muted('new pod')] : [[...POD, ...(names[0] ?? [])], ...names];
+    const name = firstThatFits(pen.measure, wordings, width);
     pen.text(name.length > 0 ? name : shortened(pen.measure, names[0] ?? [], width), left, y);
   });
 }
@@ -341,7 +358,11 @@ function noteBeside(
 }
 
 /** The longest first. The foot of the card has the reason of its only pod. */
-function podNotes({ state, note }: PodTile, { status, podCount }: WorkloadFacts): readonly (readonly Run[])[] {
+function podNotes(
+  { state, note, isRemoved }: PodTile,
+  { status, podCount }: WorkloadFacts,
+): readonly (readonly Run[])[] {
+  if (isRemoved) return ['to be removed', 'to go'].map((text) => [{ text, ink: 'link' }]);
   if (state === 'ready' || state === 'planned') return note === '' ? [] : [muted(note), muted(note.replace(/,.*/, ''))];
   const reason = note === status && podCount === 1 ? '' : note;
   return stateWords(state, reason).map((text) => [{ text, ink: stateInk(state) }]);

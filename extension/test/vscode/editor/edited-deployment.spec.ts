@@ -6,7 +6,7 @@ import { card, clusterPage } from '../../drive/cluster-page.ts';
 import { runSample } from '../../drive/starting-states.ts';
 import { takeScreenshots } from '../../drive/vscode-window.ts';
 import {
-  clickLens,
+  chooseInLensMenu,
   clickText,
   codeLens,
   editorTab,
@@ -23,11 +23,11 @@ test.beforeEach(async ({ page, folder }) => {
   await openFile(page, 'deployment.yaml');
 });
 
-test('the Diff lens compares a change with the cluster before it is applied', async ({ vscode, page }) => {
+test('Diff compares a change with the cluster before it is applied', async ({ vscode, page }) => {
   await typeOver(page, 'replicas', 'replicas: 4');
   const diff = page.locator('.diff-editor, .monaco-diff-editor').first();
-  await codeLens(page, /Apply:\sreplaces\s3\spods,\s…/).waitFor();
-  await clickLens(page, 'edited');
+  await codeLens(page, /What\sif/).waitFor();
+  await chooseInLensMenu(page, 'Diff');
   await diff.waitFor();
   await page.locator('.monaco-diff-editor .line-insert').first().waitFor();
   await takeScreenshots(vscode, '09-diff');

@@ -1,7 +1,7 @@
 // The preview of two files: a wrong selector appears while the user types, and Apply leads to the live picture.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { clusterView } from '../../drive/cluster-page.ts';
+import { card, clusterView } from '../../drive/cluster-page.ts';
 import { runSample } from '../../drive/starting-states.ts';
 import { editorTab, openFile, typeOver } from '../../drive/workbench-actions.ts';
 import { deploymentText } from '../../manifests.ts';
@@ -25,7 +25,7 @@ test('the preview shows a wrong selector while it is typed, its note opens the l
   await openFile(page, 'books/entrance.yaml');
   await page.locator('.editor-actions').getByRole('button', { name: 'Preview Application' }).first().click();
   const frame = await clusterView(page);
-  await frame.getByText('Preview of books/').waitFor();
+  await card(frame, 'Apply will create').waitFor();
   await typeOver(page, '"books"', 'app: boks');
   const cross = frame.locator('[aria-roledescription=cross]').first();
   await cross.waitFor();
@@ -38,8 +38,8 @@ test('the preview shows a wrong selector while it is typed, its note opens the l
   await typeOver(page, 'boks', 'app: books');
   await cross.waitFor({ state: 'detached' });
   await page.keyboard.press('Control+s');
-  await frame.getByRole('button', { name: 'Apply 2 objects' }).click();
-  await frame.getByText('Preview of books/').waitFor({ state: 'hidden' });
+  await frame.getByRole('button', { name: 'Apply', exact: true }).click();
+  await frame.getByText('+ your edits').waitFor({ state: 'hidden' });
   const live = frame
     .locator('kl-application [data-object="deployments/default/books"]')
     .filter({ hasText: '2/2' })

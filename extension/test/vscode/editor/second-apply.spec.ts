@@ -25,12 +25,12 @@ test('a file is repaired, applied, broken and rolled back', async ({ page, folde
     await clickLens(page, /^\s*Apply$/);
     await codeLens(page, '2/2 ready').waitFor();
   });
-  await test.step('after an edit, the CodeLens has no ready mark and names the effect of Apply', async () => {
+  await test.step('after an edit, the CodeLens has no ready mark, and the card names the effect of Apply', async () => {
     const readyMark = page.locator('.codelens-decoration .codicon-circle-filled');
     await readyMark.waitFor();
     await typeOver(page, 'nginx', 'image: nginx:none');
-    await codeLens(page, /will\snot\sstart:\sno\ssuch\stag/).waitFor();
-    await codeLens(page, 'edited').waitFor();
+    await card(await clusterPage(page), 'will not start: no such tag').waitFor();
+    await codeLens(page, /What\sif/).waitFor();
     expect(await readyMark.count()).toBe(0);
     await shoot('33-edited-dark');
   });

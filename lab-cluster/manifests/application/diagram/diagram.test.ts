@@ -179,7 +179,7 @@ test('a Service that only a variable names is missing, but no problem', () => {
   expect([diagram.lines, diagram.problems]).toMatchObject([[{ evidence: 'named', label: 'CHAT_ADDR=chat' }], []]);
 });
 
-test('a preview shows the stored objects that concern it, with their looks and pods', () => {
+test('a preview shows the stored objects that concern it, with their looks', () => {
   const yaml = [workload('db'), service('db'), workload('other')].join('\n---\n');
   const cluster = runningDiagramOf(yaml);
   const stored = applicationOf(yaml, { scope: 'cluster' }).around.objects.map((object, index) => ({
@@ -189,9 +189,9 @@ test('a preview shows the stored objects that concern it, with their looks and p
   const { objects } = applicationOf(workload('dash', 'image: nginx, env: [{name: DB_HOST, value: db}]')).around;
   const diagram = diagramOf(createApplication({ scope: 'files', objects: [...objects, ...stored] }), { cluster });
   expect(cardsOf(diagram)).toEqual(['deployments/dash planned', 'deployments/db exists', 'services/db exists']);
-  expect(diagram.cards.slice(0, 2).map(({ look, workload: facts }) => [look, facts?.pods[0]?.state])).toEqual([
-    [{ colour: 4, symbol: 'Da' }, 'planned'],
-    [{ colour: 1, symbol: 'D' }, 'ready'],
+  expect(diagram.cards.slice(0, 2).map(({ look }) => look)).toEqual([
+    { colour: 4, symbol: 'Da' },
+    { colour: 1, symbol: 'D' },
   ]);
 });
 

@@ -19,7 +19,7 @@ import { wiringOf } from './wiring.ts';
 export interface DiagramOptions {
   /** For manifests that name none. Default: `default`. */
   readonly namespace?: string | undefined;
-  /** For a preview: the diagram of the running cluster. Its workloads keep their looks and their pods. */
+  /** For files: the diagram of the running cluster, whose workloads keep their looks. */
   readonly cluster?: Diagram | undefined;
   /** Earlier looks, which count more than those of `cluster`. */
   readonly looks?: Looks | undefined;
@@ -63,7 +63,15 @@ function problemsOf(sketch: Sketch, { observed, placeOf }: DiagramOptions): read
   const isProblem = ({ outcome }: Mistake): boolean => outcome === 'fails' || (isPreview && outcome === 'may-fail');
   const written = (): readonly KubeObject[] =>
     [...sketch.objects.values()].filter((object) => !isPreview || !isStored(object));
-  const found = observed?.problems ?? written().flatMap((object) => application.mistakesOf(object).filter(isProblem));
+  // A file can also break the link of a stored object, such as a Service whose pods get other labels.
+  const isCausedByFiles = ({ object, other }: Mistake): boolean =>
+    isPreview && isStored(object) && other !== undefined && !isStored(other);
+  const found =
+    observed?.problems ??
+    [
+      ...written().flatMap((object) => application.mistakesOf(object)),
+      ...[...sketch.breaks.keys()].filter(isCausedByFiles),
+    ].filter(isProblem);
   const isSure = (each: Mistake | Failure): boolean => each.name === 'observed' || each.outcome === 'fails';
   const causeOf = (each: Mistake | Failure) => (each.name === 'observed' ? each.cause : undefined);
   const roots = found.filter((each) => causeOf(each) === undefined);
@@ -96,7 +104,6 @@ function filled(
   options: DiagramOptions,
 ): readonly Card[] {
   const looks = looksOf(sketch, options);
-  const running = new Map(options.cluster?.cards.map((card) => [card.key, card]));
   const selections = grouped(lines, ({ role, from, to }) => (role === 'selects' ? [from, to] : []));
   const lookOf = (card: Card | undefined): Pick<Card, 'look'> => {
     const look = card?.role === 'workload' ? looks.get(lookKey(card.namespace, card.name)) : undefined;
@@ -105,11 +112,9 @@ function filled(
   return cards.map((plain): Card => {
     const { key, role } = plain;
     const object = sketch.objects.get(key);
-    const before = running.get(key)?.presence === 'exists' ? running.get(key) : undefined;
     const doubt = object && doubtAbout(sketch.application, object);
     const card: Card = {
       ...plain,
-      ...(before && { presence: 'exists' }),
       ...(doubt && { doubt }),
       assumed: assumedAbout(sketch, plain, options),
     };
@@ -118,23 +123,9 @@ function filled(
     if (role !== 'workload' || object === undefined) return card;
     const asked = new Set(selects.flatMap(({ from }) => sketch.cards.get(from)?.labels ?? []));
     const labels = [...card.labels].sort((a, b) => Number(asked.has(b)) - Number(asked.has(a)));
-    const workload =
-      options.observed?.workload(key, object) ??
-      withExisting(plannedFacts(object, card, sketch.application.around), before?.workload);
+    const workload = options.observed?.workload(key, object) ?? plannedFacts(object, card, sketch.application.around);
     return { ...card, ...lookOf(card), labels, workload };
   });
-}
-
-/** A workload that the files only change keeps its pods, and gets planned ones if it grows. */
-function withExisting(planned: WorkloadFacts, existing: WorkloadFacts | undefined): WorkloadFacts {
-  if (existing === undefined) return planned;
-  if (planned.podCount <= existing.podCount) return { ...existing, room: Math.max(planned.room, existing.room) };
-  const { trouble, status } = existing;
-  return {
-    ...planned,
-    pods: [...existing.pods, ...planned.pods.slice(existing.pods.length)],
-    ...(trouble && { trouble, status }),
-  };
 }
 
 function looksOf(sketch: Sketch, { cluster, looks }: DiagramOptions): Looks {

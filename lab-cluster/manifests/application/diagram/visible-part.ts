@@ -4,7 +4,7 @@ import { OUTSIDE } from '../../../pictures/line-key.ts';
 import { arePoliciesIgnored } from '../hazards/network/ignored-policy.ts';
 import { grouped } from '../surroundings.ts';
 import { isData } from './data-cards.ts';
-import type { Sketch } from './sketch.ts';
+import { isStored, type Sketch } from './sketch.ts';
 
 export function visiblePart(sketch: Sketch, problems: readonly Problem[]): Pick<Diagram, 'cards' | 'lines'> {
   let cards = [...sketch.cards.values()];
@@ -12,7 +12,7 @@ export function visiblePart(sketch: Sketch, problems: readonly Problem[]): Pick<
     (line): Line => (sketch.guesses.has(line.key) ? { ...line, isGuess: true } : line),
   );
   if (sketch.application.around.scope === 'files') {
-    const kept = concerned(cards, lines, problems);
+    const kept = concerned(cards, lines, problems, (key) => isWritten(sketch, key));
     cards = cards.filter(({ key }) => kept.has(key));
   }
   if (arePoliciesIgnored(sketch.application.around)) cards = cards.map(withIgnoredPolicy);
@@ -42,9 +42,21 @@ function byKey(a: Card | Line, b: Card | Line): number {
   return a.key < b.key ? -1 : 1;
 }
 
-/** The planned cards, with all that they lead to and all that leads to them. */
-function concerned(cards: readonly Card[], lines: readonly Line[], problems: readonly Problem[]): ReadonlySet<CardKey> {
-  const planned = cards.flatMap(({ key, presence }) => (presence === 'planned' ? [key] : []));
+function isWritten({ objects }: Sketch, key: string): boolean {
+  const object = objects.get(key);
+  return object !== undefined && !isStored(object);
+}
+
+/** The planned cards and those with a planned tag, with all that they lead to and all that leads to them. */
+function concerned(
+  cards: readonly Card[],
+  lines: readonly Line[],
+  problems: readonly Problem[],
+  isPlanned: (tag: string) => boolean,
+): ReadonlySet<CardKey> {
+  const planned = cards.flatMap(({ key, presence, tags }) =>
+    presence === 'planned' || tags.some((tag) => isPlanned(tag.key)) ? [key] : [],
+  );
   const starts = [...planned, ...problems.flatMap(({ card }) => card ?? [])];
   const reach = (near: 'from' | 'to', far: 'from' | 'to'): ReadonlySet<CardKey> => {
     const next = grouped(lines, (line) => [line[near]]);

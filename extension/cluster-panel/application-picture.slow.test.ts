@@ -40,8 +40,8 @@ async function seesPicture(user: User): Promise<void> {
   );
   if (problems.length > 0) return user.sees('problems of the cluster', ...(problems.at(-1) ?? []).map(problemText));
   const state = stateIn(messages);
-  if (state.preview === undefined) return user.sees('preview', 'preview' in state ? 'closed' : 'no message');
-  const { title, files, objectCount, notice, diagram } = state.preview;
+  if (state.draft === undefined) return user.sees('preview', 'draft' in state ? 'closed' : 'no message');
+  const { title, files, objectCount, notice, diagram } = state.draft;
   const cards = diagram.cards.map(({ key, presence, workload }) => [
     key,
     presence,
@@ -75,13 +75,13 @@ scenario(
     await seesPicture(user);
     await user.replaces('[{ port: 80 }]', '[{ port: 80');
     await seesPicture(user);
-    await sends(user, { type: 'applyPreview' });
+    await sends(user, { type: 'actOnDraft', action: { type: 'apply' } });
     await user.replaces('[{ port: 80', '[{ port: 80 }]');
-    await sends(user, { type: 'openFile', file: 'service.yaml', line: 7 });
-    await sends(user, { type: 'openFile', file: '../other/paint.yaml', line: 1 });
+    await sends(user, { type: 'actOnDraft', action: { type: 'open', file: 'service.yaml', line: 7 } });
+    await sends(user, { type: 'actOnDraft', action: { type: 'open', file: '../other/paint.yaml', line: 1 } });
     await seesPicture(user);
     expect(user.app.lab.state).toBeNull();
-    await sends(user, { type: 'applyPreview' });
+    await sends(user, { type: 'actOnDraft', action: { type: 'apply' } });
     await seesPicture(user);
     user.sees('requests', ...(await user.call('episodes', { limit: 1 })).map(({ title }) => title));
     await user.call('skip', { ms: 20_000 });
@@ -105,7 +105,7 @@ scenario(
       pictures: (['architecture', 'sequence'] as const).map((kind) => ({ kind, svg: kind })),
     });
     expect(user.read('picture.svg')).toBe('sequence');
-    await sends(user, { type: 'closePreview' });
+    await sends(user, { type: 'actOnDraft', action: { type: 'close' } });
     await user.replaces('app: web', 'app: wbe');
     await seesPicture(user);
   },
@@ -141,7 +141,7 @@ scenario(
     expect([...methods]).not.toContain('drawSource');
     await user.does('returns to the view', () => panelOf(user).reveal(2, true));
     await seesPicture(user);
-    await sends(user, { type: 'applyPreview' });
+    await sends(user, { type: 'actOnDraft', action: { type: 'apply' } });
     expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ spec: { replicas: 2 } });
   },
 );
@@ -191,8 +191,8 @@ test('after a preview, Apply again sends the corrected file, and the card takes 
     await user.opens('app/web.yaml');
     await user.runs('previewApplication');
     await seesPicture(user);
-    await sends(user, { type: 'applyPreview' });
-    await sends(user, { type: 'closePreview' });
+    await sends(user, { type: 'actOnDraft', action: { type: 'apply' } });
+    await sends(user, { type: 'actOnDraft', action: { type: 'close' } });
     const seen = user.transcript.length;
     await user.replaces('kind: Deployment', 'kind: [Deployment');
     await user.waits(1);
