@@ -41,7 +41,7 @@ const NOT_CALLED = new Set(
   projectFacts projectPicture projectPlan projectTry projectVersions rehearse usualRevisions smallCluster keepLooks
   reviewWork repairWork gradeHandIn exampleWork readLesson readPath checkLesson draftLesson completeLesson
   checkMilestone prepareCheck referenceFigures takeCheck sendToSession closeSession answerTerminal allowHost allowPort
-  setTraffic beginWhatIfEdit confirmEvents projectFromCompose projectCommands`.split(/\s+/),
+  setTraffic beginWhatIfEdit confirmEvents projectFromCompose realClusterCommands`.split(/\s+/),
 );
 /** A saved cluster must have its faults. No screen shows what is in it. */
 const SAVES = new Set(['saveSessionFile', 'makeLink', 'lessonWork']);

@@ -110,7 +110,7 @@ const RULES: { readonly [M in LabMethod]: Rule<LabMethods[M]['result']> } = {
   projectFacts: HARMLESS,
   projectFromCompose: HARMLESS,
   projectPlan: HARMLESS,
-  projectCommands: HARMLESS,
+  realClusterCommands: HARMLESS,
   projectVersions: HARMLESS,
   supplyProject: HARMLESS,
   openSession: HARMLESS,

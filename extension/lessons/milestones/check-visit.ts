@@ -75,7 +75,7 @@ export class CheckVisit {
       acts: film.acts.map(actResult),
       isOwnWork: (await folder.notes()).isOwnWork === true,
       isInBrowser: host.showFolder === undefined,
-      commands: await services.lab.call('projectCommands', { files: await folder.texts() }),
+      commands: await services.lab.call('realClusterCommands', { files: await folder.texts() }),
     };
     return this.#toReplay(page, { timeUs }, async () => {
       this.#end = page;

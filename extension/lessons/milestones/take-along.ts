@@ -21,7 +21,7 @@ export async function takeAlong(lab: LabClient, folder: ProjectFolder, { name }:
   const files = await folder.texts();
   // A file of that name that the learner has written stays as it is.
   const isOurs = !content.has(COMMANDS_FILE) || files[COMMANDS_FILE]?.startsWith(HEADING) === true;
-  const text = commandsText(await lab.call('projectCommands', { files }));
+  const text = commandsText(await lab.call('realClusterCommands', { files }));
   if (host.showFolder !== undefined) {
     if (isOurs) await folder.files.write({ [COMMANDS_FILE]: text });
     await host.showFolder(folder.files.folder);

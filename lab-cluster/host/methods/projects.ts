@@ -81,8 +81,8 @@ export const projectTry = defineMethod({
 });
 
 /** `files` are the texts of a milestone's folder, by their paths in it. */
-export const projectCommands = defineMethod({
-  name: 'projectCommands',
+export const realClusterCommands = defineMethod({
+  name: 'realClusterCommands',
   params: { files: check<Readonly<Record<string, string>>>('a map of texts', isMap) },
   async run(lab, { files }) {
     const inMemory = filesInMemory(
