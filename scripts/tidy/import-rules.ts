@@ -54,6 +54,7 @@ const belowHost = [...belowCluster, 'cluster', 'features', 'index.ts'];
 export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/base': { ours: [], packages: pure },
   'lab-cluster/base/x509/p256.ts': { ours: lab('base'), packages: ['@noble/curves'] },
+  'lab-cluster/base/text/user-pattern.ts': { ours: [], packages: ['re2js'] },
   'lab-cluster/base/text/toml.ts': { ours: [], packages: ['smol-toml'] },
   'lab-cluster/base/text': { ours: [], packages: ['@noble/hashes', '@scure/base', 'diff'] },
 

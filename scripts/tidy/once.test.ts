@@ -17,6 +17,27 @@ interface Rule {
 
 const RULES: readonly Rule[] = [
   {
+    thing: "users' regular expressions, which must not freeze the cluster",
+    use: 'goRegex',
+    home: 'base/text/user-pattern.ts',
+    traces: [
+      [/\bRE2JS\.(?:compile|matches)\(/, 'const regex = RE2JS.compile(pattern);'],
+      [/new RegExp\(\s*(?!String\.raw)[a-z(]/, 'const regex = new RegExp(pattern);'],
+      [/new RegExp\(\s*`\^?\$\{(?:pattern|rule|source)\}/, 'const regex = new RegExp(`^${rule}`);'],
+    ],
+    except: {
+      '../extension/web-app/commands/when-clause.ts': 'The patterns are those of our own package.json.',
+      'cli/user-paths.ts': 'It matches the short names of files against a glob of the command line.',
+      'clients/helm/commands/charts/search.ts': 'Its patterns are single words.',
+      'manifests/application/entrances/pattern-example.ts': 'It tries one character against one set.',
+      'manifests/project/config/read-config.ts': 'The patterns are those of our own schema.',
+      'unix/editors/vi/pattern.ts': 'It rejects risky patterns, and has a budget of steps.',
+      'unix/javascript/builtins/pattern.ts': 'Programs need the features of JavaScript, and it rejects risky patterns.',
+      'unix/python/modules/patterns.ts': 'Programs need the features of JavaScript, and it rejects risky patterns.',
+      'unix/text/regex/regex.ts': 'It uses the faster engine only within a budget of steps.',
+    },
+  },
+  {
     thing: 'durations',
     use: 'parseDuration',
     home: 'base/text/duration.ts',

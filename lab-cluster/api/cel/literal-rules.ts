@@ -2,7 +2,7 @@
 import type { Checked } from './checker.ts';
 import { formatIssue } from './functions/string-format.ts';
 import { celDurationOf, parseTimestamp } from './functions/time.ts';
-import { goRegex } from './regex.ts';
+import { goRegex } from '../../base/text/user-pattern.ts';
 import { type Call, type CelIssue, type Expr, type ListItem, partsOf } from './syntax.ts';
 import { type CelType, DYN, insideOptional, sameType, typeText } from './types.ts';
 import { CelError, type Value } from './values.ts';

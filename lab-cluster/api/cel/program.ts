@@ -5,7 +5,7 @@ import { elementAt, isKey, isPresent, optionalElement, roundsOf } from './elemen
 import { noSuchOperator } from './functions/operators.ts';
 import { ACCUMULATOR } from './macros.ts';
 import { accepts, type Overload } from './overload.ts';
-import { goRegex } from './regex.ts';
+import { goRegex } from '../../base/text/user-pattern.ts';
 import {
   type Call,
   type Expr,

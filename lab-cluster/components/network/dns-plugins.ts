@@ -1,5 +1,6 @@
 // Answers DNS queries as the plugins of a Corefile say: rewrite, hosts, kubernetes and forward, in CoreDNS's order.
 // Simplified: other plugins have no effect on answers.
+import { firstMatch, goRegex } from '../../base/text/user-pattern.ts';
 import type { PluginBlock, ServerBlock } from './corefile-types.ts';
 import { CLUSTER_DOMAIN } from './dns.ts';
 import { answerQuery, type DnsQuery, type DnsRecord, type DnsResponse, type WholeZone } from './dns-records.ts';
@@ -82,18 +83,11 @@ function replaced(name: string, words: readonly string[]): string | undefined {
 
 /** The pattern sees the name with its last dot. `{1}` is the first group. */
 function replacedByPattern(name: string, pattern: string, to: string): string | undefined {
-  const found = patternOf(pattern)?.exec(`${name}.`);
+  const regex = goRegex(pattern);
+  const found = typeof regex === 'string' ? undefined : firstMatch(regex, `${name}.`)?.groups;
   return found
     ? to.replace(/\{(\d)\}/g, (_, group: string) => found[Number(group)] ?? '').replace(/\.$/, '')
     : undefined;
-}
-
-function patternOf(text: string): RegExp | undefined {
-  try {
-    return new RegExp(text);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Undefined if another plugin answers. */

@@ -1,5 +1,5 @@
 // Regular expressions of checks. They have Go's syntax and take linear time, and `^` and `$` match at each line.
-import { goRegex } from '../../api/cel/regex.ts';
+import { goRegex } from '../../base/text/user-pattern.ts';
 import type { FieldReader } from '../../api/shared/yaml/field-reader.ts';
 
 const MAX_MATCHES = 100;

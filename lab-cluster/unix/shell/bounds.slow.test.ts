@@ -26,3 +26,10 @@ test('an endless loop takes virtual time, and a signal ends it', () => {
   expect(exitCode).toBe(143);
   expect(durationMs).toBeLessThan(1100);
 });
+
+test.each([
+  ['sh', "sh: can't fork: Resource temporarily unavailable\n", 2],
+  ['bash', expect.stringContaining('fork: Resource temporarily unavailable\n'), 254],
+])('a loop that starts background jobs ends %s with an error', (shell, stderr, exitCode) => {
+  expect(run('while true; do sleep 1000 & done', shell)).toMatchObject({ stderr, exitCode });
+});

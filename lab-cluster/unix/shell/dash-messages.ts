@@ -9,6 +9,7 @@ const MESSAGES: readonly (readonly [RegExp, string])[] = [
   [/^syntax error: unexpected (".*?"|\S+)(.*)$/, 'Syntax error: $1 unexpected$2'],
   [/^syntax error: missing '(.*)'$/, "Syntax error: Missing '$1'"],
   [/^arithmetic syntax error$/, 'arithmetic expression: syntax error'],
+  [/^can't fork: .*$/, 'Cannot fork'],
   [/^divide by zero$/, 'division by zero'],
   [/^can't cd to (.*?)(?:: [A-Z].*)?$/, "can't cd to $1"],
   [/^can't open '?(.*?)'?: no such file.*$/i, 'cannot open $1: No such file'],

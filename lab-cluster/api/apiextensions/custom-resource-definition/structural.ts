@@ -1,7 +1,7 @@
 // Checks that a schema is structural: every field has a type, and `anyOf` and its kin only add limits to fields that
 // exist without them.
 // Models apiextensions-apiserver/pkg/apiserver/schema: convert.go, validation.go and complete.go.
-import { goRegex } from '../../cel/regex.ts';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import { type FieldError, fieldErrorBody, forbidden, invalid, required } from '../../shared/errors/field-errors.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import type { Errors } from '../../shared/validation/common-rules.ts';

@@ -3,7 +3,7 @@ import { utf8Bytes } from '../../../base/text/utf8.ts';
 import { matchesPattern, searches, traverses } from '../cost.ts';
 import { MAX_INT, MAX_UINT, MIN_INT } from '../literals.ts';
 import { overload, type Overload } from '../overload.ts';
-import { goRegex } from '../regex.ts';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import {
   type CelDuration,
   CelError,

@@ -3,7 +3,7 @@
 import { goQuote } from '../../shared/errors/field-errors.ts';
 import { joinsResult, matchesPattern, traverses, wholeTree } from '../cost.ts';
 import { overload, type Overload } from '../overload.ts';
-import { goRegex, matchesIn } from '../regex.ts';
+import { goRegex, matchesIn } from '../../../base/text/user-pattern.ts';
 import { CelError, charactersOf, keyName, type Value } from '../values.ts';
 import { formatText } from './string-format.ts';
 

@@ -3,7 +3,7 @@
 // apiextensions-apiserver/pkg/apiserver/validation/formats.go.
 import { isBase64Line } from '../../../base/text/base64.ts';
 import { parseCidr, parseIp } from '../../../base/text/ip.ts';
-import { goRegex } from '../../cel/regex.ts';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import { parseGoUrl } from '../../shared/go/parse-url.ts';
 import { dns1123Label, dns1123Subdomain } from '../../shared/names/names.ts';
 import { utf8Length } from '../../../base/text/utf8.ts';

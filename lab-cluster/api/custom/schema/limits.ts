@@ -1,6 +1,6 @@
 // Checks one value against the limits of its schema: lengths, ranges, patterns and enumerations.
 // Models kube-openapi/pkg/validation/validate, and kubeOpenAPIResultToFieldErrors of apiextensions-apiserver.
-import { goRegex } from '../../cel/regex.ts';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';
 import { type FieldError, invalid, notSupported, tooLong, tooMany } from '../../shared/errors/field-errors.ts';
 import { goFloat } from '../../shared/go/go-float.ts';

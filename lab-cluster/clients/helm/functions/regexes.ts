@@ -1,6 +1,6 @@
 // Sprig's regular expressions, with the syntax, the matches and the `$1` of Go's package regexp.
 import type { Matcher, RE2JS } from 're2js';
-import { goRegex } from '../../../api/cel/regex.ts';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import { checkTextLength } from '../../go-template/limits.ts';
 import { quoted } from '../../go-template/strings.ts';
 import { defineFunction, failCall, type TemplateFunctions } from '../../go-template/template-function.ts';

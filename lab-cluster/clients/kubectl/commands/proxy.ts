@@ -1,6 +1,6 @@
 // `kubectl proxy`: serves the API on a port of the user's computer, over HTTP and with the user's credentials.
 // Models kubectl/pkg/proxy.
-import { goRegex } from '../../../api/cel/regex.ts';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';

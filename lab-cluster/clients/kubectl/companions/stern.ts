@@ -1,6 +1,6 @@
 // The program `stern`: prints the logs of all pods that match a query, also of those that start later.
 // Simplified: it prints no colours, and its times are in UTC.
-import { goRegex } from '../../../api/cel/regex.ts';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { TaskGroup } from '../../../base/sim/task-group.ts';

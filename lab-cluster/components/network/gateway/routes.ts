@@ -1,6 +1,6 @@
 // Turns the rules of HTTPRoutes into the entries of a routing table, in the order of precedence that the specification
 // gives.
-import { RE2JS, RE2JSException } from 're2js';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import type { BackendReference } from '../../../api/gateway/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import { parseDurationMs } from '../../../base/text/duration.ts';
@@ -82,13 +82,9 @@ function withFirstHeaders(match: RouteMatch): RouteMatch {
 
 function wrongPatterns({ path = {}, headers = [], queryParams = [] }: RouteMatch): readonly Problem[] {
   return [path, ...headers, ...queryParams].flatMap(({ type, value = '' }) => {
-    try {
-      if (type === 'RegularExpression') RE2JS.compile(value);
-      return [];
-    } catch (error) {
-      if (!(error instanceof RE2JSException)) throw error;
-      return [{ reason: 'UnsupportedValue', message: `The regular expression ${value} is invalid: ${error.message}` }];
-    }
+    const error = type === 'RegularExpression' && goRegex(value);
+    if (typeof error !== 'string') return [];
+    return [{ reason: 'UnsupportedValue', message: `The regular expression ${value} is invalid: ${error}` }];
   });
 }
 

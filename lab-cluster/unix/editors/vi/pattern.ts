@@ -1,5 +1,5 @@
 // Translates the patterns of vi into those of JavaScript, and rejects what could take too long there.
-import { isRiskyPattern } from '../../text/safe-pattern.ts';
+import { isRiskyPattern } from '../../../base/text/user-pattern.ts';
 import { notSimulated, refuse } from './failure.ts';
 import type { Options } from './options.ts';
 

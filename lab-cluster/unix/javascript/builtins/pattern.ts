@@ -1,5 +1,5 @@
 // Regular expressions of JavaScript programs.
-import { isRiskyPattern } from '../../text/safe-pattern.ts';
+import { isRiskyPattern } from '../../../base/text/user-pattern.ts';
 import type { Realm } from '../realm.ts';
 import { JsPattern, NotSimulated } from '../values.ts';
 

@@ -1,7 +1,7 @@
 // What the modules re and hashlib need of the interpreter.
 import { hexOf } from '../../../base/text/byte-text.ts';
 import { digestOf, isDigestName } from '../../../base/text/digest.ts';
-import { isRiskyPattern } from '../../text/safe-pattern.ts';
+import { isRiskyPattern } from '../../../base/text/user-pattern.ts';
 import { NotSimulated, raise } from '../errors.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { numberArgument, textArgument } from '../methods/methods.ts';

@@ -1,5 +1,5 @@
 // Finds the listener and the entry of a routing table that answer a request.
-import { RE2JS } from 're2js';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import type { Headers } from '../../http/message.ts';
 import { formValues } from '../../http/paths.ts';
 import { coversHost } from '../../../base/text/host-names.ts';
@@ -37,13 +37,18 @@ function matches({ path, method, headers = [], queryParams = [] }: RouteMatch, a
 
 function matchesPath({ type = 'PathPrefix', value = '/' }: RouteMatch['path'] = {}, path: string): boolean {
   if (type === 'Exact') return path === value;
-  if (type === 'RegularExpression') return RE2JS.matches(value, path);
+  if (type === 'RegularExpression') return matchesWhole(value, path);
   const prefix = value.replace(/\/$/, '');
   return path === prefix || path.startsWith(`${prefix}/`);
 }
 
 function matchesValue({ type, value }: ValueMatch, sent: string | undefined): boolean {
-  return sent !== undefined && (type === 'RegularExpression' ? RE2JS.matches(value, sent) : sent === value);
+  return sent !== undefined && (type === 'RegularExpression' ? matchesWhole(value, sent) : sent === value);
+}
+
+function matchesWhole(pattern: string, text: string): boolean {
+  const regex = goRegex(pattern);
+  return typeof regex !== 'string' && regex.matches(text);
 }
 
 function joinedHeader(headers: Headers, name: string): string | undefined {

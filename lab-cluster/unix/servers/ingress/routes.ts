@@ -1,4 +1,5 @@
 // Finds the backend of a request from the rules of all Ingresses, as ingress-nginx configures its nginx.
+import { perlPattern } from '../../../base/text/user-pattern.ts';
 import type { IngressBackend, IngressObject, IngressPath } from './objects.ts';
 import { annotationOf, flagOf, itemsOf, rewriteTargetOf } from './rules/annotations.ts';
 
@@ -100,26 +101,27 @@ function lengthOf({ path = '/' }: IngressPath): number {
 }
 
 function matches({ path: rule = '/', pathType }: IngressPath, path: string, isPattern: boolean): boolean {
-  if (isPattern) return patternOf(rule, pathType)?.test(path) === true;
+  if (isPattern) return groupsOf(rule, pathType, path) !== undefined;
   if (pathType === 'Exact') return path === rule;
   if (pathType !== 'Prefix') return path.startsWith(rule);
   const prefix = rule.replace(/\/$/, '');
   return path === prefix || path.startsWith(`${prefix}/`);
 }
 
-function patternOf(rule: string, pathType: IngressPath['pathType']): RegExp | undefined {
-  try {
-    return new RegExp(`^${rule}${pathType === 'Exact' ? '$' : ''}`, 'i');
-  } catch {
-    return undefined;
-  }
+function groupsOf(
+  rule: string,
+  pathType: IngressPath['pathType'],
+  path: string,
+): readonly (string | undefined)[] | undefined {
+  const pattern = perlPattern(`^${rule}${pathType === 'Exact' ? '$' : ''}`, { ignoresCase: true });
+  return typeof pattern === 'string' ? undefined : pattern(path)?.groups;
 }
 
 /** The target replaces the whole path. `$1` is the first group of the rule's path. */
 function rewritten(ingress: IngressObject, { path: rule = '/', pathType }: IngressPath, path: string): string {
   const target = rewriteTargetOf(ingress.metadata.annotations, rule);
-  const found = target === undefined ? null : (patternOf(rule, pathType)?.exec(path) ?? null);
-  if (target === undefined || found === null) return path;
+  const found = target === undefined ? undefined : groupsOf(rule, pathType, path);
+  if (target === undefined || found === undefined) return path;
   const next = target.replace(/\$(\d)/g, (_, group: string) => found[Number(group)] ?? '');
   return next.startsWith('/') ? next : `/${next}`;
 }

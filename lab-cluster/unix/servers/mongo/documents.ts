@@ -1,6 +1,7 @@
 // Finds and changes documents as MongoDB does it: filters, updates, order and projections.
+import { perlPattern } from '../../../base/text/user-pattern.ts';
 import type { Bytes } from '../../program.ts';
-import { ShellError, unknownName } from './missing-parts.ts';
+import { notSimulated, ShellError, unknownName } from './missing-parts.ts';
 import { type Document, plainText, type Value } from './shell-language.ts';
 
 /** `{ price: { $gt: 3 }, 'owner.name': 'ann' }` */
@@ -37,7 +38,7 @@ function fits(value: Value | undefined, operator: Bytes, operand: Value): boolea
     case '$exists':
       return (value !== undefined) === Boolean(operand);
     case '$regex':
-      return typeof value === 'string' && new RegExp(plainText(operand)).test(value);
+      return typeof value === 'string' && matchesPattern(value, plainText(operand));
     default:
       throw unknownName('operator', operator, `MongoServerError: unknown operator: ${operator}`);
   }
@@ -127,4 +128,11 @@ function withValue(document: Document, [name = '', ...rest]: readonly Bytes[], v
 
 export function isDocument(value: Value | undefined): value is Document {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function matchesPattern(text: Bytes, source: Bytes): boolean {
+  const pattern = perlPattern(source);
+  if (pattern === 'too slow') throw notSimulated(`the regular expression /${source}/`);
+  if (pattern === 'invalid') throw new ShellError('MongoServerError: Regular expression is invalid');
+  return pattern(text) !== undefined;
 }

@@ -11,7 +11,7 @@ import { DEFAULT_ROOT } from './default-root.ts';
 import type { VirtualServer, WebConfiguration } from './load.ts';
 import { errorPage, folderPage } from './pages.ts';
 import { passOn } from './proxy.ts';
-import { capturedBy, findLocation, locationPattern, Scope, toRegExp } from './scope.ts';
+import { capturedBy, findLocation, locationPattern, matchOf, Scope } from './scope.ts';
 import { fillVariables, nginxVersion } from './variables.ts';
 
 const MAX_REDIRECTS = 10;
@@ -236,8 +236,8 @@ export class RequestHandler {
     | 'changed'
     | 'last'
     | 'none' {
-    const match = toRegExp(pattern, false).exec(this.#path);
-    if (match === null) return 'none';
+    const match = matchOf(pattern, this.#path)?.groups;
+    if (match === undefined) return 'none';
     const filled = this.#fill(replacement.replace(/\$(\d)/g, (_, group: string) => match[Number(group)] ?? ''));
     if (flag === 'permanent' || flag === 'redirect' || /^https?:/.test(filled)) {
       return redirect(flag === 'permanent' ? 301 : 302, filled.startsWith('/') ? this.#origin + filled : filled);
@@ -262,7 +262,7 @@ export class RequestHandler {
     if (sign === undefined) return actual !== '' && actual !== '0';
     const isFound = sign.endsWith('=')
       ? actual === this.#fill(value)
-      : toRegExp(value, sign.endsWith('*')).test(actual);
+      : matchOf(value, actual, sign.endsWith('*')) !== undefined;
     return isFound !== sign.startsWith('!');
   }
 

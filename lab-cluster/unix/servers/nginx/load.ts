@@ -11,7 +11,7 @@ import { readChecked } from './check/read-checked.ts';
 import { unreadDirectives } from './directives.ts';
 import { readMaps, type VariableMap } from './maps.ts';
 import { RequestLimits } from './request-limits.ts';
-import { Scope, toRegExp } from './scope.ts';
+import { matchOf, Scope } from './scope.ts';
 import { readProtocols } from './tls-versions.ts';
 
 export interface VirtualServer {
@@ -148,7 +148,7 @@ function chooseServer(servers: readonly VirtualServer[], host: Bytes): VirtualSe
     (name.startsWith('*.') && host.endsWith(name.slice(1))) ||
     (name.startsWith('.') && (host.endsWith(name) || host === name.slice(1))) ||
     (name.endsWith('.*') && host.startsWith(name.slice(0, -1))) ||
-    (name.startsWith('~') && toRegExp(name.slice(1), true).test(host));
+    (name.startsWith('~') && matchOf(name.slice(1), host, true) !== undefined);
   const exact = servers.find(({ names }) => names.includes(host));
   const found =
     exact ??

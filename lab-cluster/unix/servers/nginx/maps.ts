@@ -1,7 +1,7 @@
 // `map`: a variable whose value depends on another one.
 import type { Bytes } from '../../program.ts';
 import type { Directive } from './configuration.ts';
-import { toRegExp } from './scope.ts';
+import { matchOf } from './scope.ts';
 
 export interface VariableMap {
   readonly source: Bytes;
@@ -29,7 +29,7 @@ export function mappedValue({ entries }: VariableMap, text: Bytes): Bytes {
     exact ??
     entries.find(
       ([pattern]) =>
-        pattern.startsWith('~') && toRegExp(pattern.replace(/^~\*?/, ''), pattern.startsWith('~*')).test(text),
+        pattern.startsWith('~') && matchOf(pattern.replace(/^~\*?/, ''), text, pattern.startsWith('~*')) !== undefined,
     );
   return (found ?? entries.find(([pattern]) => pattern === 'default'))?.[1] ?? '';
 }

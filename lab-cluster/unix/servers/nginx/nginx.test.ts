@@ -207,3 +207,9 @@ test('answers 404 for a missing file, 301 for a folder without slash, and 403 fo
 test('ends on SIGTERM', () => {
   expect(sh('nginx & sleep 0.1; kill $!; wait $!; echo $?').stdout).toBe('0\n');
 });
+
+test('a location that repeats a repetition answers a long path that it does not match', () => {
+  const site = 'server { location ~ ^/([a-z0-9]+-?)+$ { return 200 "article $1"; } location / { return 200 other; } }';
+  const slug = '/how-to-run-a-database-on-kubernetes-without-losing-your-data';
+  expect(serve(site, get(`${slug}.html`) + get(slug))).toBe('otherarticle data');
+});

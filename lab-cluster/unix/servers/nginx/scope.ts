@@ -1,4 +1,5 @@
 // A block of the configuration with the blocks around it, from which it inherits directives.
+import { type PatternMatch, perlPattern } from '../../../base/text/user-pattern.ts';
 import type { Bytes } from '../../program.ts';
 import type { Directive } from './configuration.ts';
 
@@ -43,11 +44,11 @@ export function capturedBy({ directives }: Scope, server: Scope, path: Bytes): r
   const location = server.own('location').find(({ block }) => block === directives);
   if (location === undefined) return [];
   const { modifier, pattern } = locationPattern(location);
-  const match = modifier.startsWith('~') ? toRegExp(pattern, modifier === '~*').exec(path) : null;
-  if (match === null) return [];
+  const match = modifier.startsWith('~') ? matchOf(pattern, path, modifier === '~*') : undefined;
+  if (match === undefined) return [];
   return [
-    ...match.slice(1).map((text, index) => [String(index + 1), text ?? ''] as const),
-    ...Object.entries(match.groups ?? {}),
+    ...match.groups.slice(1).map((text, index) => [String(index + 1), text ?? ''] as const),
+    ...Object.entries(match.named).map(([name, text]) => [name, text ?? ''] as const),
   ];
 }
 
@@ -69,19 +70,13 @@ function bestLocation(server: Scope, path: Bytes): Directive | undefined {
   const [longest] = prefixes.sort((a, b) => b.pattern.length - a.pattern.length);
   if (longest?.modifier === '^~') return longest.directive;
   const matching = locations.find(
-    ({ modifier, pattern }) => modifier.startsWith('~') && toRegExp(pattern, modifier === '~*').test(path),
+    ({ modifier, pattern }) => modifier.startsWith('~') && matchOf(pattern, path, modifier === '~*') !== undefined,
   );
   return (matching ?? longest)?.directive;
 }
 
-/** Simplified: nginx uses PCRE, whose rare constructs JavaScript does not have. Such an expression matches nothing. */
-export function toRegExp(pattern: Bytes, ignoresCase: boolean): RegExp {
-  try {
-    return new RegExp(
-      pattern.replace(/\(\?P?</g, '(?<').replace(/^\(\?i\)/, ''),
-      ignoresCase || pattern.startsWith('(?i)') ? 'i' : '',
-    );
-  } catch {
-    return /(?!)/;
-  }
+/** Simplified: an expression with a rare construct of PCRE matches nothing, and is recorded as unchecked. */
+export function matchOf(pattern: Bytes, text: Bytes, ignoresCase = false): PatternMatch | undefined {
+  const compiled = perlPattern(pattern, { ignoresCase });
+  return typeof compiled === 'string' ? undefined : compiled(text);
 }

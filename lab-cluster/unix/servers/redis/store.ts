@@ -1,4 +1,5 @@
 // The keys of a Redis server, with the times at which they expire.
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import type { Now } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 
@@ -165,11 +166,8 @@ export function matches(key: Bytes, pattern: Bytes): boolean {
     .replace(/[.+^${}()|\\]/g, '\\$&')
     .replaceAll('*', '.*')
     .replaceAll('?', '.');
-  try {
-    return new RegExp(`^${source}$`, 's').test(key);
-  } catch {
-    return key === pattern;
-  }
+  const regex = goRegex(source, { dotMatchesAll: true });
+  return typeof regex === 'string' ? key === pattern : regex.matches(key);
 }
 
 /** How Redis keeps a value: small collections are one piece of memory. */

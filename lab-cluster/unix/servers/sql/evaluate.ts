@@ -1,4 +1,5 @@
 // Computes the expressions of SQL for a row, or for the rows of a group.
+import { perlPattern } from '../../../base/text/user-pattern.ts';
 import type { Bytes } from '../../program.ts';
 import { noColumn, SqlError, unsupported } from './errors.ts';
 import { aggregate, isAggregate, MAX_REPEATS, scalarFunctions, typeOfCall } from './functions.ts';
@@ -222,11 +223,11 @@ function matches(sign: Bytes, text: Bytes, pattern: Bytes, dialect: Dialect): bo
         .replaceAll('%', '.*')
         .replaceAll('_', '.')}$`
     : pattern;
-  try {
-    return new RegExp(source, ignoresCase ? 'is' : 's').test(text) !== sign.startsWith('!');
-  } catch {
+  const compiled = perlPattern(source, { ignoresCase, dotMatchesAll: true });
+  if (compiled === 'too slow') throw unsupported(dialect, 'regular expression');
+  if (compiled === 'invalid')
     throw new SqlError(dialect === 'mysql' ? '3685 HY000' : '2201B', `invalid regular expression: ${pattern}`);
-  }
+  return (compiled(text) !== undefined) !== sign.startsWith('!');
 }
 
 function isIn({ of, list }: Extract<Expression, { op: 'in' }>, scope: Scope): Value {

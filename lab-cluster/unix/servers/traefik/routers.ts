@@ -1,7 +1,7 @@
 // Turns each path of an Ingress into a router, and finds the router of a request. Models
 // pkg/provider/kubernetes/ingress and pkg/muxer.
 // Simplified: every release has the rules of 3.7. Before, a wildcard host gave a router a higher priority.
-import { RE2JS } from 're2js';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import { endpointsAt } from '../ingress/backends.ts';
 import type { Backends, IngressBackend, IngressObject, IngressPath } from '../ingress/objects.ts';
 import {
@@ -141,12 +141,8 @@ function pathRuleOf({ path = '', pathType }: IngressPath, settings: RouterSettin
 }
 
 function patternTest(source: string): PathRule['matches'] {
-  try {
-    const pattern = RE2JS.compile(source);
-    return (path) => pattern.matcher(path).find();
-  } catch {
-    return undefined;
-  }
+  const pattern = goRegex(source);
+  return typeof pattern === 'string' ? undefined : (path) => pattern.matcher(path).find();
 }
 
 /** Models loadService. */

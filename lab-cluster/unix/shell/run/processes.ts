@@ -13,14 +13,17 @@ import { addJob, forgetSeenJobs, reportSignal } from './jobs.ts';
 import { restoreSignal, runToEnd } from './traps.ts';
 import { withoutTrailing } from '../../text/without-trailing.ts';
 
-/** Runs `act` in a copy of this shell. */
+/** Runs `act` in a copy of this shell. Simplified: bash would try again for 15 seconds before it gives up. */
 export function fork(shell: Shell, act: (copy: Shell) => Task<number>, options?: StartOptions): Child {
   // Copied now, because the new process may start after this shell has changed.
   const copy = new Shell(shell.process, shell.dialect, shell.interpreter, shell);
-  return shell.process.fork((process) => {
+  const child = shell.process.fork((process) => {
     copy.process = process;
     return runToEnd(copy, act(copy));
   }, options);
+  if (child.pid >= 0) return child;
+  const reason = errorText('EAGAIN');
+  throw shell.dialect === 'bash' ? new ShellError(`fork: ${reason}`, 254) : new ShellError(`can't fork: ${reason}`);
 }
 
 export function* runSubshell(shell: Shell, body: Command, place: Place): Task<number> {
@@ -66,11 +69,12 @@ export function* runInBackground(shell: Shell, { command, source }: Background):
   const descriptors = new Map(nothing.ok ? [[0, nothing.value] as const] : []);
   const ignored = shell.terminal === undefined ? (['INT', 'QUIT'] as const) : [];
   for (const signal of ignored) shell.process.onSignal(signal, 'ignore');
-  const child = fork(shell, (copy) => copy.interpreter.run(copy, command, 'last'), {
-    descriptors,
-    ...groupOptions(shell),
-  });
-  for (const signal of ignored) restoreSignal(shell, signal);
+  let child: Child;
+  try {
+    child = fork(shell, (copy) => copy.interpreter.run(copy, command, 'last'), { descriptors, ...groupOptions(shell) });
+  } finally {
+    for (const signal of ignored) restoreSignal(shell, signal);
+  }
   forgetSeenJobs(shell);
   const { number } = addJob(shell, { children: [child], source });
   shell.lastBackground = child.pid;

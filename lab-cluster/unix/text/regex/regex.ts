@@ -3,7 +3,8 @@
 // Two engines do the work. JavaScript's own is ten times faster, but takes the first alternative that matches instead
 // of the longest, and some patterns take exponential time. So it gets only patterns and texts for which neither can
 // happen; `re2js` gets the others.
-import { RE2JS } from 're2js';
+import type { RE2JS } from 're2js';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import type { Bytes } from '../../program.ts';
 import { ToolFailure } from '../tool-failure.ts';
 import { sourceOf } from './byte-set.ts';
@@ -92,11 +93,9 @@ function endsWithLoop(node: RegexNode): boolean {
 }
 
 function compileLinear(source: string): RE2JS {
-  try {
-    return RE2JS.compile(source, RE2JS.DOTALL | RE2JS.LONGEST_MATCH);
-  } catch {
-    throw new RegexSyntaxError('Regular expression too big');
-  }
+  const regex = goRegex(source, { dotMatchesAll: true, prefersLongest: true });
+  if (typeof regex === 'string') throw new RegexSyntaxError('Regular expression too big');
+  return regex;
 }
 
 function findLinear(engine: RE2JS, text: Bytes, from: number, groupCount: number): RegexMatch | undefined {

@@ -1,6 +1,7 @@
 // The patterns of `grep -P`. RE2 runs them, in linear time, so what looks ahead or behind is allowed only where it can
 // be rewritten.
-import { RE2JS, RE2JSException } from 're2js';
+import { RE2JS } from 're2js';
+import { goRegex } from '../../../base/text/user-pattern.ts';
 import type { Bytes } from '../../program.ts';
 import type { LinePattern } from '../../text/line-pattern.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';
@@ -79,14 +80,11 @@ function allRanges(line: Bytes, find: (line: Bytes, from: number) => Range | und
 }
 
 function compilePerl(text: string, ignoreCase: boolean): RE2JS {
-  try {
-    return RE2JS.compile(text, ignoreCase ? RE2JS.CASE_INSENSITIVE : 0);
-  } catch (error) {
-    if (!(error instanceof RE2JSException)) throw error;
-    if (/\(\?(?:[=!>]|<[=!])|\\[1-9]/.test(text))
-      throw limitError('this part of the Perl pattern', (message) => new ToolFailure(message));
-    throw new ToolFailure(/missing closing \)/.test(error.message) ? 'missing closing parenthesis' : error.message);
-  }
+  const regex = goRegex(text, { ignoresCase: ignoreCase });
+  if (typeof regex !== 'string') return regex;
+  if (/\(\?(?:[=!>]|<[=!])|\\[1-9]/.test(text))
+    throw limitError('this part of the Perl pattern', (message) => new ToolFailure(message));
+  throw new ToolFailure(/missing closing \)/.test(regex) ? 'missing closing parenthesis' : regex);
 }
 
 function lineConditions(pattern: string): { readonly rest: string; readonly conditions: readonly LineCondition[] } {

@@ -1,5 +1,5 @@
 // `helm search`: finds charts in the repositories that the user has added. Models pkg/cmd/search.
-import { goRegex } from '../../../../api/cel/regex.ts';
+import { goRegex } from '../../../../base/text/user-pattern.ts';
 import type { Task } from '../../../../base/sim/sim.ts';
 import { runFetching } from '../../../../unix/download.ts';
 import { caught, fail } from '../../../kubectl/cli/errors.ts';

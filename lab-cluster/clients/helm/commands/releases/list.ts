@@ -1,5 +1,6 @@
 // `helm list` and `helm history`.
-import { RE2JS, RE2JSException } from 're2js';
+import type { RE2JS } from 're2js';
+import { goRegex } from '../../../../base/text/user-pattern.ts';
 import { parseLabelSelector } from '../../../../api/shared/selectors/label-selector-text.ts';
 import { matchesRequirements } from '../../../../api/shared/selectors/selector.ts';
 import { parseDateMs } from '../../../../base/sim/parse-date.ts';
@@ -107,10 +108,6 @@ function chosen(all: readonly Release[], flags: FlagValues<typeof listFlags>): r
 }
 
 function compiled(pattern: string): RE2JS {
-  try {
-    return RE2JS.compile(pattern);
-  } catch (error) {
-    if (error instanceof RE2JSException) fail(error.message);
-    throw error;
-  }
+  const regex = goRegex(pattern);
+  return typeof regex === 'string' ? fail(regex) : regex;
 }

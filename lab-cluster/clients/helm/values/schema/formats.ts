@@ -1,6 +1,6 @@
 // The values of a JSON schema's keyword `format` that Helm checks. Simplified: for a rare mistake, the reason can
 // differ from Helm's.
-import { goRegex } from '../../../../api/cel/regex.ts';
+import { goRegex } from '../../../../base/text/user-pattern.ts';
 import { parseGoUrl } from '../../../../api/shared/go/parse-url.ts';
 import { parseIp } from '../../../../base/text/ip.ts';
 import { parseVersion } from '../../functions/semver/version.ts';

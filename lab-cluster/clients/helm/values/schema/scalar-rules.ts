@@ -1,5 +1,5 @@
 // The keywords of a JSON schema that look at one value, without a schema inside them.
-import { goRegex } from '../../../../api/cel/regex.ts';
+import { goRegex } from '../../../../base/text/user-pattern.ts';
 import { type GoMap, type GoValue, isList, isMap } from '../../../go-template/values.ts';
 import { formatProblem } from './formats.ts';
 import { identityOf, JSON_TYPES, jsonTypeOf, numberOf, numberText, shown, singleQuoted } from './schema-errors.ts';

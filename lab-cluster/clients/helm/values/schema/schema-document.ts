@@ -1,7 +1,7 @@
 // Reads a values.schema.json: its draft, its references, and whether it is a valid schema at all.
 // Simplified: of the rules for schemas themselves, those for rare keywords, such as `$vocabulary` and `$anchor`, are
 // not checked.
-import { goRegex } from '../../../../api/cel/regex.ts';
+import { goRegex } from '../../../../base/text/user-pattern.ts';
 import { jsonProblem } from '../../../../api/shared/go/json-problem.ts';
 import { quoted } from '../../../go-template/strings.ts';
 import { type GoMap, type GoValue, isList, isMap } from '../../../go-template/values.ts';

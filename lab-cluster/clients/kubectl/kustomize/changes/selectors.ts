@@ -1,6 +1,7 @@
 // Selects the objects that the target of a patch or of a replacement means. The names in a selector are regular
 // expressions.
-import { RE2JS } from 're2js';
+import type { RE2JS } from 're2js';
+import { goRegex } from '../../../../base/text/user-pattern.ts';
 import { parseLabelSelector } from '../../../../api/shared/selectors/label-selector-text.ts';
 import { matchesRequirements } from '../../../../api/shared/selectors/selector.ts';
 import { fail } from '../failure.ts';
@@ -13,11 +14,8 @@ export function isLiteral(pattern: string): boolean {
 }
 
 export function compiled(pattern: string): RE2JS {
-  try {
-    return RE2JS.compile(pattern);
-  } catch (error) {
-    return fail(error instanceof Error ? error.message : `error parsing regexp: \`${pattern}\``);
-  }
+  const regex = goRegex(pattern);
+  return typeof regex === 'string' ? fail(regex) : regex;
 }
 
 function textTest(pattern = ''): (text: string) => boolean {

@@ -1,5 +1,6 @@
 // Finds the values that the real nginx may reject, because it asks OpenSSL, PCRE or the system, or parses more than we
 // do.
+import { perlPattern } from '../../../../base/text/user-pattern.ts';
 import type { Files } from '../../../files/files.ts';
 import type { Bytes } from '../../../program.ts';
 import { Accounts } from '../../../tools/shared/accounts.ts';
@@ -51,11 +52,7 @@ export function hasUncheckedValue({ name, values }: Directive, files: Files, fol
   return USUAL.some(([names, usual]) => names.test(name) && usual?.test(values.join(' ')) !== true);
 }
 
-/** Simplified: PCRE accepts nearly all that JavaScript does. */
+/** Simplified: PCRE accepts nearly all that we can compile. */
 function compiles(pattern: Bytes): boolean {
-  try {
-    return Boolean(new RegExp(pattern.replaceAll('(?P<', '(?<').replace('(?i)', '')));
-  } catch {
-    return false;
-  }
+  return typeof perlPattern(pattern) !== 'string';
 }

@@ -1,5 +1,6 @@
 // jq's functions with regular expressions: test, match, capture, scan, split, sub, gsub. RE2 runs them, in linear time.
-import { RE2JS, RE2JSException } from 're2js';
+import type { RE2JS } from 're2js';
+import { goRegex } from '../../../../base/text/user-pattern.ts';
 import type { Builtin, BuiltinCall, Item } from './items.ts';
 import { isArray, JqError, type Json, typeOf } from './json.ts';
 import { printJson } from './print-json.ts';
@@ -107,16 +108,9 @@ function compile(source: string, flags: string): RE2JS {
   const pattern = flags.includes('x')
     ? source.replace(/\\.|\s+|#.*/g, (part) => (part.startsWith('\\') ? part : ''))
     : source;
-  try {
-    return RE2JS.compile(
-      pattern,
-      (flags.includes('i') ? RE2JS.CASE_INSENSITIVE : 0) | (/[sp]/.test(flags) ? RE2JS.DOTALL : 0),
-    );
-  } catch (error) {
-    if (error instanceof RE2JSException)
-      throw new JqError(`${source} (at offset 0) is not a valid regex: ${error.message}`);
-    throw error;
-  }
+  const regex = goRegex(pattern, { ignoresCase: flags.includes('i'), dotMatchesAll: /[sp]/.test(flags) });
+  if (typeof regex === 'string') throw new JqError(`${source} (at offset 0) is not a valid regex: ${regex}`);
+  return regex;
 }
 
 function describeMatch(match: Match): Json {
