@@ -87,7 +87,7 @@ Measures this version of kubelab, and prints a table.
                   rebuild     npm run dev: from saving a file to its rebuilt bundle
                   project     reading a repository of 10,000 files beside one of 1,000
                   warnings    warnings about applications: while typing, and in kubelab check
-                  draft       from a keystroke to the draft in the picture, among 1,000 objects
+                  draft       from a keystroke to the draft in the picture, and from the cursor to its card, among 1,000 objects
                   references  Find All References and Rename among 1,000 objects
                   check       kubelab check of 1,200 objects, beside kubeconform and the version of --before
                   installed   a second kubelab try and test after an installation, beside the first or the version of --before

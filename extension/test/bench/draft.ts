@@ -1,5 +1,5 @@
-// Measures all steps from a keystroke to the painted draft, beside a cluster that runs the same files. It leaves out
-// only VS Code's own delay, and the browser's work.
+// Measures all steps from a keystroke to the painted draft, and from a move of the cursor to its card, beside a cluster
+// that runs the same files. It leaves out only VS Code's own delay, and the browser's work.
 import { applyManifests } from '../../../lab-cluster/clients/kubectl/apply.ts';
 import type { KubeApi } from '../../../lab-cluster/clients/kubectl/kube-api.ts';
 import { readObjects } from '../../../lab-cluster/clients/kubectl/read-objects.ts';
@@ -63,6 +63,31 @@ export async function typeBesideCluster(call: Call, fileCount: number, rounds: n
     times.push({ ms: performance.now() - begun, cpuMs: (user + system) / 1000 });
     if (!diagram.cards.some(({ changes }) => changes?.[0]?.to === replicas))
       throw new Error('The draft lacks the edit');
+  }
+  return times;
+}
+
+/** Moves the cursor from line to line of the first file. Returns the time until each card and its lit picture. */
+export async function moveBesideCluster(call: Call, fileCount: number): Promise<readonly Time[]> {
+  const texts = manifestFiles(fileCount);
+  const files = texts.map((text, index) => ({ file: `bench:/folder/${index}.yaml`, text }));
+  const { file = '', text = '' } = files[0] ?? {};
+  const { diagram } = await (await runningLab(texts)).ask('application', {});
+  await call('index', { files });
+  await call('configureWarnings', { namespace: 'default', ignored: [], images: [], objects: '[]' });
+  await call('read', { file, text: { whole: text } });
+  await call('warnings', { file });
+  const [, , wish] = ROOMS;
+  const layout = layOut(diagram, wish);
+  const times: Time[] = [];
+  for (const { index: offset } of text.matchAll(/replicas:|app:|image:/g)) {
+    const [begun, cpu] = [performance.now(), process.cpuUsage()];
+    const field = await call('explainLine', { file, text, offset });
+    if (field === null) throw new Error(`The field at ${offset} has no sentence`);
+    const object = `${field.object.kind.toLowerCase()}s/default/${field.object.name}`;
+    paint({ diagram, layout, measure: wish.measure, lit: [{ object, part: field.part }] });
+    const { user, system } = process.cpuUsage(cpu);
+    times.push({ ms: performance.now() - begun, cpuMs: (user + system) / 1000 });
   }
   return times;
 }
