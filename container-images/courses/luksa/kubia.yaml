@@ -6,9 +6,9 @@ ports: [8080]
 startTime: 300ms
 memory: 20Mi
 page: |
-  You've hit {pod}
+  Pod {pod} has answered
 logs:
-  - { after: 290ms, line: "Kubia server starting..." }
+  - { after: 290ms, line: "The kubia server has started" }
 requestLog: "Request from {client}"
 variants:
   - { tags: [v1, v2, v4], stop: ignored, page: "Pod {pod} runs v{version}\n" }

@@ -11,15 +11,18 @@ import { STATIC_POD_PATH } from '../../components/node/pod-volumes.ts';
 import { shareFiles } from '../presets/shared-files.ts';
 import type { NetworkSources } from './cluster-network.ts';
 import { memberAddress } from './control-plane-programs.ts';
+import { machineFactsOf } from '../../components/node/node-size.ts';
 import { forgetDataFolders, NO_DATA } from './etcd-folder.ts';
 import { JOINS_ETCD, type Machines, memberName } from './machines.ts';
 
-export function surroundingsFor(sources: NetworkSources, machine: Machine, cpus: number): Surroundings {
+export function surroundingsFor(sources: NetworkSources, machine: Machine): Surroundings {
   const { machines } = sources;
+  const { cpus, memoryBytes } = machineFactsOf(machine);
   const others = (): readonly Machine[] =>
     machines.controlPlanes.filter((other) => other !== machine && isControlPlane(machines, other));
   return {
     cpus,
+    memoryBytes,
     member: memberName(machine),
     otherControlPlanes: others,
     otherMembers: () =>

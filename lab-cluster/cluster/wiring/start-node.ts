@@ -13,7 +13,7 @@ import { startPolicyAgent } from '../../components/network/policy/policy-agent.t
 import type { ImageCatalogue } from '../../components/node/images/image-catalogue.ts';
 import { isEnforcingNode } from './policy-enforcement.ts';
 import { startKubeProxy } from '../../components/node/kube-proxy/kube-proxy.ts';
-import { chosenCapacity, machineFactsOf, type NodeSize, setNodeSize } from '../../components/node/node-size.ts';
+import { chosenCapacity, type NodeSize, setNodeSize } from '../../components/node/node-size.ts';
 import { startKubelet } from '../../components/node/kubelet/kubelet.ts';
 import { installRuntime, type RuntimeName, runtimeOf } from '../../components/node/runtime/products/registry.ts';
 import { runtimeAddress } from '../../components/node/runtime/cri.ts';
@@ -85,7 +85,7 @@ export function startNode(sources: NetworkSources, machine: Machine, software: S
   );
   installFiles(machine, () => filesOfInstallation({ machine, machines, preset, signing }));
   setNodeSize(machine, software.nodeSize);
-  setSurroundings(machine, surroundingsFor(sources, machine, machineFactsOf(machine).cpus));
+  setSurroundings(machine, surroundingsFor(sources, machine));
   const controlPlane = machines.isBare || machines.workers.includes(machine) ? undefined : preset.controlPlane;
   if (controlPlane !== undefined) writeFiles(machine, controlPlane, machines.etcd);
   const node: Node = { sources, machine, software, controlPlane };

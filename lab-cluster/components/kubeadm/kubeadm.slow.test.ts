@@ -48,6 +48,13 @@ test('apt respects holds, and says that an older minor release is not simulated'
   );
 });
 
+test('init refuses a machine that is too small', () => {
+  const run = shell(bootedCluster({ preset: 'bare', workers: 1, nodeCpus: 1, nodeMemoryGi: 1 }));
+  const errors = run('ssh control-plane kubeadm init 2>&1 | grep ERROR');
+  expect(errors).toContain('[ERROR NumCPU]: the number of available CPUs 1 is less than the required 2');
+  expect(errors).toContain('[ERROR Mem]: the system RAM (1024 MB) is less than the minimum 1700 MB');
+});
+
 test('bare machines become a cluster with two control planes, which a save keeps at every stage', () => {
   const options = { preset: 'bare', workers: 1 };
   const empty = bootedCluster(options);

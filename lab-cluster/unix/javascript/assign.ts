@@ -1,7 +1,7 @@
 // Assigns values to variables, properties and patterns.
 import type { Task } from '../../base/sim/sim.ts';
 import { itemsOf } from './iteration.ts';
-import { getNamedProperty, getProperty, keyOf, keysOf, setProperty } from './properties.ts';
+import { constantFor, getNamedProperty, getProperty, keyOf, keysOf, setProperty } from './properties.ts';
 import type { Realm } from './realm.ts';
 import type { Expression } from './syntax.ts';
 import type { Scope, Value } from './values.ts';
@@ -46,7 +46,8 @@ export function* assignTo(realm: Realm, target: Expression, value: Value, scope:
     }
     const key = keyOf(yield* evaluate(realm, node, scope));
     taken.add(key);
-    yield* assignTo(realm, part, getNamedProperty(realm, value, key), scope, options);
+    if (declares === 'const' && part.kind === 'name') scope.variables.set(part.name, constantFor(realm, value, key));
+    else yield* assignTo(realm, part, getNamedProperty(realm, value, key), scope, options);
   }
 }
 

@@ -162,7 +162,8 @@ function* evaluateCall(realm: Realm, node: Of<'call' | 'new'>, scope: Scope): Ta
     if (isMissing(self, callee.isOptional)) return NOTHING;
     const key = keyOf(yield* evaluate(realm, callee.key, scope));
     realm.at = callee.at;
-    called = getNamedProperty(realm, isSuper ? homeOf(scope)?.prototype : self, key);
+    // With `?.()`, the program says that it works without the method.
+    called = (node.isOptional ? getProperty : getNamedProperty)(realm, isSuper ? homeOf(scope)?.prototype : self, key);
   } else called = yield* evaluate(realm, callee, scope);
   if (isMissing(called, node.isOptional)) return NOTHING;
   const given = yield* evaluateItems(realm, node.given, scope);
@@ -347,5 +348,6 @@ function read(realm: Realm, { name, at }: Of<'name'>, scope: Scope): Value {
     throw realm.error('ReferenceError', `${name} is not defined`);
   }
   if (!found.isReady) throw realm.error('ReferenceError', `Cannot access '${name}' before initialization`);
+  if (found.missingPart !== undefined) throw new NotSimulated(found.missingPart);
   return found.value;
 }

@@ -113,8 +113,8 @@ test.each([
 test.each([
   ["require('fs').createReadStream('/a')", 'fs.createReadStream'],
   ["try { require('fs').renameSync('/a', '/b') } catch {}", 'fs.renameSync'],
-  ["const { promisify } = require('node:util')", 'util.promisify'],
-  ["import { spawn } from 'child_process'", 'child_process.spawn'],
+  ["const { promisify } = require('node:util'); promisify(setTimeout)", 'util.promisify'],
+  ["import { spawn } from 'child_process'; spawn('ls')", 'child_process.spawn'],
   ["require('timers')", 'the module timers'],
   ["new URL('http://a')", 'URL'],
   ['[2, 1].toSorted()', 'Array.prototype.toSorted'],
@@ -136,4 +136,11 @@ test.each([
   const { stderr, system } = node(code);
   expect(stderr).toContain(message);
   expect(system.unsimulated).toEqual([]);
+});
+
+test.each([
+  "const { spawn, execSync } = require('child_process')",
+  "require('http').createServer().closeIdleConnections?.()",
+])('%s needs no missing part, so the program goes on', (code) => {
+  expect(node(`${code}; console.log('on')`)).toMatchObject({ stdout: 'on\n', exitCode: 0 });
 });

@@ -126,13 +126,14 @@ export function markGlobals({ globals, prototypes }: Realm): void {
   }
 }
 
-/** Call this for a property that was not found. Throws if the real object, or one of its prototypes, has it. */
-export function checkMissingProperty(from: JsObject | undefined, name: string): void {
+/** For a property that was not found: its full name, if the real object or one of its prototypes has it. */
+export function missingProperty(from: JsObject | undefined, name: string): string | undefined {
   for (let object = from; object !== undefined; object = object.prototype) {
-    if (object.properties.has(name) || object.accessors?.has(name) === true) return;
+    if (object.properties.has(name) || object.accessors?.has(name) === true) return undefined;
     const names = builtIns.get(object);
-    if (names?.some((each) => lacks(each, name)) === true) throw new NotSimulated(`${names[0]}.${name}`);
+    if (names?.some((each) => lacks(each, name)) === true) return `${names[0]}.${name}`;
   }
+  return undefined;
 }
 
 /** Call this before you throw a ReferenceError. Throws if Node has the global. */

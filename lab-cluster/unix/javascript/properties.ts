@@ -1,7 +1,16 @@
 // Reads and changes the properties of JavaScript values.
-import { checkMissingProperty } from './missing-parts.ts';
+import { missingProperty } from './missing-parts.ts';
 import type { Realm } from './realm.ts';
-import { JsArray, JsBuffer, JsCollection, JsFunction, JsObject, type Value } from './values.ts';
+import {
+  JsArray,
+  JsBuffer,
+  JsCollection,
+  JsFunction,
+  JsObject,
+  NotSimulated,
+  type Value,
+  type Variable,
+} from './values.ts';
 
 export function keyOf(value: Value): string {
   return value instanceof JsObject ? '[object Object]' : String(value);
@@ -29,9 +38,20 @@ export function getProperty(realm: Realm, object: Value, key: string): Value {
 /** Reads a property that the program itself names, and ends the program if only the real Node has it. */
 export function getNamedProperty(realm: Realm, object: Value, key: string): Value {
   const value = getProperty(realm, object, key);
-  if (value === undefined)
-    checkMissingProperty(object instanceof JsObject ? object : prototypeOfSimple(realm, object), key);
+  const part = value === undefined ? missingPartOf(realm, object, key) : undefined;
+  if (part !== undefined) throw new NotSimulated(part);
   return value;
+}
+
+/** The constant of `const { key } = object` or of an import. Programs often import more than they use. */
+export function constantFor(realm: Realm, object: Value, key: string): Variable {
+  const value = getProperty(realm, object, key);
+  const missingPart = value === undefined ? missingPartOf(realm, object, key) : undefined;
+  return { value, isConstant: true, isReady: true, ...(missingPart !== undefined && { missingPart }) };
+}
+
+function missingPartOf(realm: Realm, object: Value, key: string): string | undefined {
+  return missingProperty(object instanceof JsObject ? object : prototypeOfSimple(realm, object), key);
 }
 
 function prototypeOfSimple({ prototypes }: Realm, value: Value): JsObject {

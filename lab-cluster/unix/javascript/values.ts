@@ -115,6 +115,8 @@ export interface Variable {
   readonly isConstant: boolean;
   /** False before the declaration of `let` and `const` has run. */
   isReady: boolean;
+  /** The constant names this part of Node, which we lack. Only a use of it ends the program. */
+  readonly missingPart?: string;
 }
 
 export class Scope {

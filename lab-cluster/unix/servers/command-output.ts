@@ -11,6 +11,8 @@ export function* outputOf(
   worker: Process,
   argv: readonly Bytes[],
   environment?: ReadonlyMap<Bytes, Bytes>,
+  /** The command prints this last, so a background job that keeps the pipe open isn't waited for. */
+  endMark?: Bytes,
 ): Task<CommandOutput> {
   const { reader, writer } = worker.system.createPipe();
   const descriptors = new Map([
@@ -20,6 +22,9 @@ export function* outputOf(
   const started = worker.start(argv, { descriptors, ...(environment === undefined ? {} : { environment }) });
   if (!started.ok) return { code: 127, output: `exec: "${argv[0]}": executable file not found in $PATH\n` };
   let output = '';
-  for (let part = yield* reader.read(); part !== ''; part = yield* reader.read()) output += part;
+  for (let part = yield* reader.read(); part !== ''; part = yield* reader.read()) {
+    output += part;
+    if (endMark !== undefined && part.includes(endMark)) break;
+  }
   return { code: yield* started.value.wait(), output };
 }

@@ -27,7 +27,9 @@ const FUNCTIONS = [
     (name) => `${name}() { _instruct ${name} "$@"; }`,
   ),
   'write_log() { _instruct write_log "$*"; }',
+  "trap '_instruct end' EXIT",
 ].join('; ');
+const END = '\x1ekubelab\x1fend\x1f\x1f\x1e';
 const INSTRUCTION = /\x1ekubelab\x1f(\w+)\x1f([^\x1e\x1f]*)\x1f([^\x1e]*)\x1e/g;
 const STOP_DELAY_MS = 100;
 const MIB = 2 ** 20;
@@ -53,7 +55,8 @@ export class RouteScripts {
     this.#counts.set(route, count);
     const environment = new Map([...worker.environment, ...this.#remembered, ...variablesOf(request, count)]);
     if (this.#toolFolder !== undefined) environment.set('PATH', `${environment.get('PATH')}:${this.#toolFolder}`);
-    const { code, output } = yield* outputOf(worker, ['sh', '-c', `${FUNCTIONS}; ${route.script ?? ''}`], environment);
+    const argv = ['sh', '-c', `${FUNCTIONS}; ${route.script ?? ''}`];
+    const { code, output } = yield* outputOf(worker, argv, environment, END);
     let status = code === 0 ? route.status : 500;
     const headers = new Map<string, readonly [Bytes, Bytes]>([['content-type', ['Content-Type', route.type]]]);
     for (const [, name, first = '', second = ''] of output.matchAll(INSTRUCTION)) {

@@ -10,6 +10,7 @@ export interface Surroundings {
   /** Why this machine cannot become the first or a further control plane. */
   whyNoControlPlane(which: 'first' | 'further'): string | undefined;
   readonly cpus: number;
+  readonly memoryBytes: number;
   /** The name of this machine's member of etcd. */
   readonly member: string;
   /** Where the members of other machines listen. */

@@ -24,6 +24,7 @@ export interface Finding {
 
 export const MANIFESTS = '/etc/kubernetes/manifests';
 const KUBELET_PORT = 10_250;
+const MIN_MEMORY_MB = 1700;
 const SWAP =
   'swap is supported for cgroup v2 only. The kubelet must be properly configured to use swap. Please refer to https://kubernetes.io/docs/concepts/architecture/nodes/#swap-memory, or disable swap on the node';
 
@@ -97,11 +98,15 @@ export function controlPlaneFindings(
   { etcd: { local } }: ClusterConfiguration,
   port: number,
 ): readonly Finding[] {
-  const { cpus } = surroundingsOf(call.sim.machine);
+  const { cpus, memoryBytes } = surroundingsOf(call.sim.machine);
+  const memoryMb = Math.floor(memoryBytes / 2 ** 20);
   const data = local && call.process.files.list(toBytes(local.dataDir));
   return [
     ...(cpus < 2
       ? [{ check: 'NumCPU', text: `the number of available CPUs ${cpus} is less than the required 2` }]
+      : []),
+    ...(memoryMb < MIN_MEMORY_MB
+      ? [{ check: 'Mem', text: `the system RAM (${memoryMb} MB) is less than the minimum ${MIN_MEMORY_MB} MB` }]
       : []),
     ...portFindings(call, [port, 10_259, 10_257]),
     ...fileFindings(

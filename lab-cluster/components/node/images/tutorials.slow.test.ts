@@ -198,7 +198,7 @@ test('servers of exercises name the pod that answers', () => {
     /^Server address: IP:80\nServer name: hello-1\nDate: \d\d\/\w+\/\d+:[\d:]+ \+0000\nURI: \/a\nRequest ID: [\da-f]{32}\n/,
   );
   expect(answers).toContain('(with NGINX) - tool-1 - IP - HTTP: 1180 , HTTPS: 443 . ');
-  expect(answers).toMatch(/\nYou've hit kubia-1\n$/);
+  expect(answers).toMatch(/\nPod kubia-1 has answered\n$/);
 });
 
 test('a container that limits the requests of its pod rejects the sixth', () => {

@@ -13,13 +13,14 @@ image: demo/echo
 ports: [80]
 portFrom: [PORT]
 contents: none
-scriptTools: [sh, tr]
+scriptTools: [sh, tr, sleep]
 routes:
   - path: /echo
     script: |
       code=$(set_status 418; echo kept)
       set_header X-Method "$REQUEST_METHOD"
       echo "$code $REQUEST_COUNT $REQUEST_BODY $form_a_b $query_c $header_x_user" | tr a-z A-Z
+  - { path: /later, script: 'sleep 1000 >/dev/null 2>&1 & echo started' }
   - { path: /fail, script: 'set_status nonsense' }`;
 const TICKER = `{ image: demo/ticker, server: [sh, -c, 'while :; do echo tick; sleep 5; done'] }`;
 
@@ -74,4 +75,10 @@ test('a script that is the server runs from the start of its container', () => {
   lab.createPod('ticker', { image: 'demo/ticker' });
   lab.wait(60);
   expect(lab.logOf('ticker')).toContain('tick\n'.repeat(5));
+});
+
+test('a route answers while a job that it has started goes on', () => {
+  lab.createPod('later', { image: 'demo/echo' });
+  lab.wait(30);
+  expect(curl('later', '80/later', '-m', '2')).toBe('started\n');
 });

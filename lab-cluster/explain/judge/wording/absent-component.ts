@@ -86,11 +86,11 @@ export const componentCauses = defineCauses({
 });
 
 export function repairOf({ component, node, state, duplicates }: ComponentTrouble): string {
-  if (duplicates !== undefined)
-    return `Move backups out of the manifest folder on ${node}. The kubelet runs ${duplicates.used} instead of ${listed(duplicates.ignored)}, because they define the same pod`;
   const look =
     state === 'has no container'
       ? 'journalctl -u kubelet'
       : `crictl logs $(crictl ps -a -q --name ${component} | head -1)`;
-  return `After ssh ${node}, check /etc/kubernetes/manifests/${component}.yaml and the files that it names. For more: ${look}`;
+  const check = `After ssh ${node}, check /etc/kubernetes/manifests/${component}.yaml and the files that it names. For more: ${look}`;
+  if (duplicates === undefined) return check;
+  return `Move backups out of the manifest folder on ${node}. The kubelet runs ${duplicates.used} instead of ${listed(duplicates.ignored)}, because they define the same pod. ${check}`;
 }

@@ -3,7 +3,7 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText as decode } from '../../bytes.ts';
 import { parseJson } from '../builtins/json.ts';
 import { isBuiltIn, markAs } from '../missing-parts.ts';
-import { getNamedProperty } from '../properties.ts';
+import { constantFor } from '../properties.ts';
 import type { Realm } from '../realm.ts';
 import type { Statement } from '../syntax.ts';
 import { JsObject, NotSimulated, type Scope, type Value } from '../values.ts';
@@ -79,7 +79,7 @@ export function* importNames(
   for (const { name: wanted, as } of names) {
     const own =
       module instanceof JsObject && module.properties.has('default') ? module.properties.get('default') : module;
-    const value = wanted === '*' ? module : wanted === 'default' ? own : getNamedProperty(realm, module, wanted);
-    scope.variables.set(as, { value, isConstant: true, isReady: true });
+    const whole = { value: wanted === '*' ? module : own, isConstant: true, isReady: true };
+    scope.variables.set(as, wanted === '*' || wanted === 'default' ? whole : constantFor(realm, module, wanted));
   }
 }

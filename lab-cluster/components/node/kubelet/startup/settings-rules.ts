@@ -151,7 +151,6 @@ function* evictionProblems(settings: KubeletConfiguration): Iterable<string> {
   }
 }
 
-/** Simplified: compares with the default machine, also on a larger node. */
 function* reservationProblems(settings: KubeletConfiguration, size?: MachineSize): Iterable<string> {
   for (const field of ['kubeReserved', 'systemReserved'] as const) {
     for (const [resource, value] of Object.entries(settings[field])) {

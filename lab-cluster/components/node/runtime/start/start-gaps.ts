@@ -59,11 +59,15 @@ function* ofProgram(image: ImageDefinition, config: ContainerConfig, entry: Entr
   if (entry.program?.isPlaceholder === true) {
     yield placeholderFact(entry.program);
   } else if (isOwnProgram(entry)) {
-    yield* unparsedOptions(image, config, entry);
-  }
-  // The image's own command may be a script, which is no less specific to a tag than a server is.
-  if (entry.program?.isPlaceholder !== true && (isOwnProgram(entry) || startsOwnCommand(image, config)))
+    yield* unparsedOptions(image, config, entry.argv.slice(1));
     yield* undescribedTag(image, config);
+  } else if (startsOwnCommand(image, config)) {
+    // A demo application that is described by a script. The options of a tool, such as curl, are the tool's matter.
+    if (image.describedTags !== undefined) yield* unparsedOptions(image, config, [...config.command, ...config.args]);
+    yield* undescribedTag(image, config);
+  } else if (leadsToOwnProgram(image, entry) || namedCommands(entry.argv).includes(image.entrypoint?.[0] ?? '')) {
+    yield* undescribedTag(image, config);
+  }
   yield* guessedPorts(image, config, entry);
   yield* untestedPages(image, config);
   if (!hasBuiltInProgram(image) || !leadsToOwnProgram(image, entry)) return yield* runtimeNeeds(config);
@@ -82,14 +86,17 @@ function leadsToOwnProgram(image: ImageDefinition, entry: EntryPoint): boolean {
   return namedCommands(entry.argv).some(isOwn);
 }
 
-function unparsedOptions(image: ImageDefinition, config: ContainerConfig, { argv }: EntryPoint): readonly StartGap[] {
+function unparsedOptions(
+  image: ImageDefinition,
+  config: ContainerConfig,
+  words: readonly string[],
+): readonly StartGap[] {
   if (!hasBuiltInProgram(image)) return [];
-  const words = argv.slice(1);
   const [server = 'sh'] = image.server ?? [];
   // A description takes no options, and neither do the start scripts of built-in images.
   const given = server === 'sh' ? optionNames(words) : skippedOptions(server, words);
   if (given.length === 0) return [];
-  const scripts = JSON.stringify([image.files, image.routes]);
+  const scripts = JSON.stringify([image.files, image.routes, image.entrypoint, image.command]);
   const names = [...new Set(given)].filter((option) => !scripts.includes(option));
   return names.length === 0 ? [] : [skippedOptionsFact(server === 'sh' ? config.image : server, names)];
 }

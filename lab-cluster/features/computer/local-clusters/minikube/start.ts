@@ -28,6 +28,7 @@ const SHAPE = {
   nodes: { type: 'int', short: 'n', default: 1, help: `The number of nodes, at most ${MAX_LOCAL_NODES}.` },
   cpus: { type: 'string', help: `The CPUs of each node, at least ${MIN_CPUS}. Default: as in your settings.` },
   memory: { type: 'string', help: 'The memory of each node, such as 4g or 4096mb. Default: as in your settings.' },
+  force: { type: 'boolean', help: 'Accept fewer CPUs and less memory than minikube asks for.' },
   'kubernetes-version': { type: 'string', help: 'The version of Kubernetes. Default: that of your settings.' },
   'container-runtime': {
     type: 'string',
@@ -58,7 +59,7 @@ const IGNORED: Flags = {
   ),
   ...withoutEffect(
     'boolean',
-    `force force-systemd vm mount embed-certs keep-context preload cache-images delete-on-failure interactive install-addons
+    `force-systemd vm mount embed-certs keep-context preload cache-images delete-on-failure interactive install-addons
     no-vtx-check enable-default-cni disable-metrics disable-optimizations disable-driver-mounts auto-update-drivers host-dns-resolver dns-proxy native-ssh rootless`,
   ),
 };
@@ -129,14 +130,15 @@ function* create(ctx: Context, flags: FlagValues<typeof SHAPE> & { readonly yes:
 }
 
 /** `max` and `no-limit` ask for the whole computer, and get the usual size. */
-function sizeOf({ cpus, memory }: FlagValues<typeof SHAPE>): NodeSize {
+function sizeOf({ cpus, memory, force }: FlagValues<typeof SHAPE>): NodeSize {
+  const least = force ? { cpus: 1, memoryMb: 1024 } : { cpus: MIN_CPUS, memoryMb: MIN_MEMORY_MB };
   const isChosen = (text: string): boolean => !['', 'max', 'no-limit'].includes(text);
   const nodeCpus = /^\d+$/.test(cpus) ? Number(cpus) : undefined;
   const nodeMemoryGi = memoryGiIn(/^\d+$/.test(memory) ? `${memory}mb` : memory);
-  if (isChosen(cpus) && !(isNodeCpus(nodeCpus) && nodeCpus >= MIN_CPUS))
-    fail(`--cpus takes a whole number from ${MIN_CPUS} to ${MAX_NODE_CPUS}, not "${cpus}"`);
-  if (isChosen(memory) && !(isNodeMemoryGi(nodeMemoryGi) && nodeMemoryGi * 1024 >= MIN_MEMORY_MB))
-    fail(`--memory takes ${MIN_MEMORY_MB}mb to ${MAX_NODE_MEMORY_GI}g, not "${memory}"`);
+  if (isChosen(cpus) && !(isNodeCpus(nodeCpus) && nodeCpus >= least.cpus))
+    fail(`--cpus takes a whole number from ${least.cpus} to ${MAX_NODE_CPUS}, not "${cpus}"`);
+  if (isChosen(memory) && !(isNodeMemoryGi(nodeMemoryGi) && nodeMemoryGi * 1024 >= least.memoryMb))
+    fail(`--memory takes ${least.memoryMb}mb to ${MAX_NODE_MEMORY_GI}g, not "${memory}"`);
   return nodeSizeIn({ nodeCpus, nodeMemoryGi });
 }
 
