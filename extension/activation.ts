@@ -138,9 +138,9 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
       return app.namespaces.name;
     },
   };
+  const drafts: Drafts = new Drafts(app);
   const links = createLinkLoader(app);
   const warnings: ApplicationWarnings = new ApplicationWarnings(app, files);
-  const drafts: Drafts = new Drafts(app);
   const explorer = explorerOf(app);
   const selection: SharedSelection = new SharedSelection(app, explorer);
   clusterView.panel.serve(createPageApi(app));

@@ -47,7 +47,7 @@ test('the playground opens on its draft, an edit is drawn over the cluster, and 
   await tab.replaceText(sample.replace('replicas: 3', 'replicas: 2').replace(/app: web(?![^]*app: web)/, 'app: wbe'));
   await card('After Apply, Service web will have no endpoints').waitFor();
   await check(tab, 'broken');
-  await cluster.locator('.main-button', { hasText: 'web' }).click();
+  await cluster.locator('.main-button', { hasText: 'Fix line' }).click();
   await card('Apply will remove 1 pod from web.').waitFor();
 
   await page.reload();

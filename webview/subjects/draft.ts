@@ -27,6 +27,8 @@ export interface DraftSubject {
   readonly selected: string;
 }
 
+const MAX_FIX_CHARACTERS = 28;
+
 export const draft = defineScene<DraftSubject>({
   kind: 'draft',
   picture: () => ({ at: live, step: 0, walk: undefined }),
@@ -87,9 +89,11 @@ function offersOf(shown: Draft, { lab }: ViewData): readonly Offer[] {
 function mistakeCaption(problem: Problem, { fixes, notice }: Draft, others: readonly Offer[]): Caption {
   const { place } = problem;
   const fix = fixes?.[problem.key];
+  // A long title would push the evidence off the card.
+  const label = fix !== undefined && fix.length <= MAX_FIX_CHARACTERS ? fix : `Fix line ${place?.line}`;
   const [first, ...cells] = valueCells(problem);
   const repairs = [
-    ...(fix === undefined ? [] : [offer(fix, { type: 'fix', problem: problem.key }, { icon: 'edit' })]),
+    ...(fix === undefined ? [] : [offer(label, { type: 'fix', problem: problem.key }, { icon: 'edit', tooltip: fix })]),
     ...(place === undefined ? [] : [{ ...lineLink(place), label: `Open ${place.file}, line ${place.line}` }]),
   ];
   return {

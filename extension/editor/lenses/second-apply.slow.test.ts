@@ -233,6 +233,7 @@ test.each([
   withUser({ files: { 'web.yaml': deploymentText('web', 2) }, settings }, async (user) => {
     await user.opens('web.yaml');
     await applies(user);
+    await user.does('opens the view', () => user.app.clusterView.show(true));
     await user.replaces('nginx:1.27', image);
     expect((await draftOf(user))?.forecast?.sentence).toContain(forecast);
     await applies(user);
