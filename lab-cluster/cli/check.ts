@@ -13,6 +13,7 @@ import { projectFiles } from '../manifests/sources/project-files.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import type { CheckArguments } from './arguments.ts';
 import { willFail } from './check-file.ts';
+import { reports } from './code-caches.ts';
 import { checkProject, findingIn } from './check-project.ts';
 import { printFindings } from './check-report.ts';
 import { summaryLines } from './check-summary.ts';
@@ -62,6 +63,7 @@ export function check(args: CheckArguments, output: Output, cluster?: ClusterObj
   const shown = findings.map((finding) => ({ ...finding, message: withoutUnreadValues(finding.message) }));
   printFindings(format, withoutSecrets(shown, written), errors, output);
   const total = [...objects.values()].reduce((sum, count) => sum + count, 0);
+  if (total > 0 || findings.length > 0) reports.publish('check');
   const needs = isTooLarge ? [] : project.needs(model()).filter((need) => !isInCluster(need));
   if (total > 0 || errors.length === 0)
     for (const line of summaryLines(project, findings, total, needs)) output.err(line);

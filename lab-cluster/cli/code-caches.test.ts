@@ -9,7 +9,7 @@ import { cachePlan, userCacheFolder } from './code-caches.ts';
 test.each([
   ['try', 'try', 'report'],
   ['test app.yaml', 'test', 'report'],
-  ['check app.yaml', 'check', 'success'],
+  ['check app.yaml', 'check', 'report'],
   ['run app.yaml', 'run', 'success'],
   ['run app.yaml --preset=kubeadm', 'program', 'success'],
   ['envtest --secure-port=1', 'program', 'success'],

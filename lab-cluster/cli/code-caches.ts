@@ -14,15 +14,13 @@ export interface CachePlan {
   readonly v8Flags: readonly string[];
 }
 
-/**
- * `try` and `test` publish here when they have a report. Their exit code 1 can also mean that no cluster has started.
- */
+/** Commands publish here when they have a report. Their exit code 1 can also mean that they never began. */
 export const reports = channel('kubelab:report');
 
 export function cachePlan([command = '', ...words]: readonly string[]): CachePlan {
   const has = (flag: string): boolean => words.some((word) => word.startsWith(flag));
   if (words.includes('--help') || words.includes('-h')) return { name: 'program', savesAfter: 'never', v8Flags: [] };
-  if (command === 'check' && words.length > 0) return { name: 'check', savesAfter: 'success', v8Flags: [] };
+  if (command === 'check' && words.length > 0) return { name: 'check', savesAfter: 'report', v8Flags: [] };
   if (command === 'try') return { name: has('--from') ? 'change' : 'try', savesAfter: 'report', v8Flags: [] };
   if (command === 'grade' && has('--submission'))
     return { name: 'grade', savesAfter: 'success', v8Flags: ['--no-turbo-inlining'] };

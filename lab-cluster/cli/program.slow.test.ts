@@ -73,6 +73,12 @@ describe(
       },
     );
 
+    test('"check" also saves its code cache when it finds a mistake', () => {
+      writeFileSync(at('typo.yaml'), POD.replace('image', 'imaage'));
+      expect(sh('rm -f dist/serve/check*.v8; kubelab check typo.yaml').status).toBe(1);
+      expect(readdirSync(at('dist/serve'))).toContain('check.v8');
+    });
+
     test('prints to a standard output that fstat refuses', () => {
       const refusing = `const fs = require('fs'), { fstatSync } = fs;
 fs.fstatSync = (file, options) => { if (file === 1) throw new Error('EINVAL: invalid argument, fstat'); return fstatSync(file, options); };`;

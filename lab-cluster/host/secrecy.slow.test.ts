@@ -54,8 +54,10 @@ const PARAMS = {
   ...{ service: 'default/web', target: 'deployments/default/web', cursor: { at: 'live' }, revision: 1, limit: 200 },
   ...{ address: { kind: 'workload', name: 'deployments/default/db' }, field: 'replicas', value: '2', search: '' },
   ...{ fromUs: 0, toUs: 1e9, startUs: 0, endUs: 1e9, background: false, ms: 10, limitMs: 10, prefix: '/', key: '/' },
-  span: 1,
+  ...{ span: 1, spans: [1] },
 };
+
+const FIELD = { path: ['spec', 'replicas'], actors: ['kube-apiserver'] };
 
 /** The methods and events that tell each secret. */
 async function leaksOf(lab: HostedLab): Promise<Record<string, readonly string[]>> {
@@ -66,7 +68,7 @@ async function leaksOf(lab: HostedLab): Promise<Record<string, readonly string[]
     (each) => !NOT_CALLED.has(each.name) && !SAVES.has(each.name),
   )) {
     for (const object of 'object' in checks ? ['deployments/default/db', 'services/default/web'] : ['']) {
-      const params = { ...PARAMS, object, root: action?.root ?? 1 };
+      const params = { ...PARAMS, ...('actors' in checks && FIELD), object, root: action?.root ?? 1 };
       const answer = await lab.ask(name as LabMethod, params as never).catch((error: Error) => error.message);
       const text = JSON.stringify(answer) ?? '';
       expect.soft(text, 'PARAMS lacks a parameter').not.toMatch(new RegExp(`^"${name}: \\w+ must be`));

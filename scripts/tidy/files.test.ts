@@ -46,6 +46,8 @@ const allowedHosts = [
   /^(?:raw\.githubusercontent\.com|docs\.projectcalico\.org|coredns\.io)$/,
   // The simulated internet serves the key of this repository of apt.
   /^download\.docker\.com$/,
+  // The charts of Traefik, in the printed commands for a real cluster.
+  /^traefik\.github\.io$/,
   // A simulated Service.
   /^web\.default$/,
   // A simulated machine.

@@ -188,6 +188,7 @@ describe('a build names what it only assumes', () => {
     ],
     ['FROM golang\nRUN go build -o /app && echo 1 > /x\nFROM busybox\nCOPY --from=0 /x /', ''],
     ['FROM alpine\nRUN apk add --no-cache jq && echo 1 | jq .', ''],
+    ['FROM alpine\nRUN apk add bash\nRUN ["/bin/bash", "-c", "true"]', ''],
   ])('for %j', (file, lines) => {
     const computer = computerWith(`${file}\n`, { 'package.json': '{"scripts":{"build":"vite"}}' });
     expect(computer.run('docker build -q . 2>&1 | grep -v -e ^sha256 -e "not simulated"').stdout).toBe(lines);

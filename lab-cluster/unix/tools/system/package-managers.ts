@@ -184,7 +184,8 @@ export function programsOfPackage(name: Bytes): readonly Bytes[] | undefined {
 }
 
 export function installProgram({ files, toolkit }: Process, program: Bytes): void {
-  const path = `/usr/bin/${program}`;
+  // On Alpine, /bin is a folder of its own, and scripts name /bin/bash.
+  const path = program === 'bash' ? '/bin/bash' : `/usr/bin/${program}`;
   if (program === '' || files.facts(path).ok) return;
   files.writeFile(path, programFile(program, toolkit));
   files.changeMode(path, 0o755);
