@@ -10,6 +10,7 @@ memory: 4Mi
 executables: [nginx]
 contents: busybox
 tools: [curl]
+accounts: ["nginx:101"]
 files:
   /usr/share/nginx/html/index.html: |
     <html>

@@ -9,6 +9,7 @@ memory: 4Mi
 executables: [nginx]
 contents: busybox
 tools: [curl]
+accounts: ["nginx:101"]
 variants:
   - tags: [v1]
     files:
