@@ -32,10 +32,30 @@ test.each([
   expect(notes()).toBe('');
 });
 
+test('says that the configuration of an image without a simulated server has no effect', () => {
+  start(
+    own,
+    'ConfigMap balancer data: {haproxy.cfg: "listen web"}',
+    'Pod balancer image: haproxy:1, mount: /usr/local/etc/haproxy, volume: {configMap: {name: balancer}}',
+  );
+  expect(notes()).toMatch(/^kubelab: the configuration in \/usr\/local\/etc\/haproxy has no effect.* haproxy:1\.\n$/);
+});
+
+test('says that nginx has no cache if its configuration asks for one', () => {
+  start(
+    own,
+    "ConfigMap cache data: {default.conf: 'proxy_cache_path /tmp/cache keys_zone=pages:10m; server { listen 80; }'}",
+    'Pod cache mount: /etc/nginx/conf.d, volume: {configMap: {name: cache}}',
+  );
+  expect(notes()).toContain('nginx has no cache here');
+});
+
 test('gives no note for ordinary pods', () => {
   start(
     own,
     'Pod web',
+    'Pod hello image: kiamol/ch02-hello-kiamol',
+    'Pod versioned image: kiamol/ch09-vweb:v1',
     'Pod script image: acme/d:1, sh: sleep 900',
     'Pod sure image: acme/d:1, sh: sleep 900, securityContext: {runAsNonRoot: true, runAsUser: 7}',
   );

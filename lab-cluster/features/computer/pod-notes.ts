@@ -19,7 +19,7 @@ export function* newPodNotes(cluster: Cluster): Generator<string> {
   const groups = new Map<string, { readonly gap: ContainerGap; readonly pod: Pod; readonly images: string[] }>();
   for (const pod of store.listAt<Pod>('pods')) {
     for (const gap of gapsOf(kernel, pod)) {
-      const topic = gap.type === 'feature' ? gap.text : gap.type;
+      const topic = topicOf(gap);
       if (known.has(`${gap.image} ${topic}`)) continue;
       known.add(`${gap.image} ${topic}`);
       const group = groups.get(topic) ?? { gap, pod, images: [] };
@@ -29,6 +29,12 @@ export function* newPodNotes(cluster: Cluster): Generator<string> {
   }
   for (const { gap, pod, images } of groups.values())
     yield noteOn(gap, pod.metadata.name, listed(images, MAX_NAMED_IMAGES));
+}
+
+/** Images share a note if their gaps have the same topic. */
+function topicOf(gap: ContainerGap): string {
+  if (gap.type === 'feature') return gap.text;
+  return gap.type === 'unread-files' ? gap.paths.join() : gap.type;
 }
 
 function noteOn(gap: ContainerGap, pod: string, images: string): string {
@@ -43,6 +49,8 @@ function noteOn(gap: ContainerGap, pod: string, images: string): string {
       return `a read-only root file system is only assumed to work for ${images}. A placeholder runs here, and the real program may need to write files.`;
     case 'idle-scheduler':
       return `a second scheduler is not simulated. Pod ${pod} runs a placeholder, so pods with its schedulerName stay Pending.`;
+    case 'unread-files':
+      return `the configuration in ${printable(listed(gap.paths))} has no effect, because kubelab doesn't run the real program of ${images}.`;
     case 'feature':
       return `pod ${pod} hit a limit of the simulation, so it may behave differently on a real cluster: ${printable(gap.text)}`;
   }

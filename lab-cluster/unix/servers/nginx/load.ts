@@ -39,6 +39,8 @@ export interface WebConfiguration {
   upstream(url: Bytes): Bytes;
 }
 
+const NO_CACHE = 'nginx has no cache here, so every request reaches the backend and the cache folder stays empty';
+
 export function* loadConfiguration(process: Process, path: Bytes): Task<WebConfiguration> {
   const { directives, warnings, unchecked = [] } = readChecked(process, path);
   const names = [...new Set(unreadDirectives(directives))];
@@ -51,6 +53,7 @@ export function* loadConfiguration(process: Process, path: Bytes): Task<WebConfi
   const servers = http.own('server').map((server) => virtualServer(process, server, http, folderOf(path)));
   const upstreams = new Map(http.own('upstream').map(({ values, block = [] }) => [values[0] ?? '', serversOf(block)]));
   yield* checkProxies(process, http, upstreams);
+  if (names.includes('proxy_cache_path')) process.record({ type: 'feature', text: NO_CACHE });
   for (const { name, at } of unchecked)
     process.record({
       type: 'feature',
