@@ -67,7 +67,7 @@ function createFilter(flags: FlagValues<typeof filterFlags>): (request: HttpRequ
   const anyOf = (list: string): ((text: string) => boolean) => {
     const patterns = list
       .split(',')
-      .map(goRegex)
+      .map((pattern) => goRegex(pattern))
       .map((regex) => (typeof regex === 'string' ? fail(regex) : regex));
     return (text) => patterns.some((regex) => regex.matcher(text).find());
   };
