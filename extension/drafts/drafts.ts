@@ -46,7 +46,7 @@ export class Drafts implements vscode.Disposable {
   #typedIn: vscode.TextDocument | undefined;
   #open = '';
   /** What the user has done since the last draft was drawn. */
-  #deed: 'typed' | 'opened' | undefined;
+  #lastAction: 'typed' | 'opened' | undefined;
   /** The cluster's workloads, as of its newest action. */
   #looks: { readonly newest: unknown; readonly diagram: Diagram } | undefined;
   #isDrawing = false;
@@ -82,7 +82,7 @@ export class Drafts implements vscode.Disposable {
   preview(source: DraftSource): void {
     this.#app.clusterView.showTab('Application');
     this.#requested = { source, changes: source.onChange?.(() => this.#draw()) };
-    this.#deed = 'typed';
+    this.#lastAction = 'typed';
     this.#update();
     this.#draw();
   }
@@ -159,7 +159,7 @@ export class Drafts implements vscode.Disposable {
     const { manifests, sources } = this.#app;
     const isPlain = manifests.hasManifests(document) && !sources.claims(document);
     if (contentChanges.length === 0 || !(isPlain || sources.claims(document))) return;
-    this.#deed = 'typed';
+    this.#lastAction = 'typed';
     if (!isPlain) return;
     this.#typedIn = document;
     const drawn = this.#drawn;
@@ -190,7 +190,7 @@ export class Drafts implements vscode.Disposable {
     this.#following ??= this.#app.warnings.keepCurrent(() => this.#draw());
     const open = openManifests(this.#app, undefined).map(({ uri }) => String(uri));
     if (open.join() === this.#open) return;
-    if (open.some((uri) => !this.#open.includes(uri))) this.#deed ??= 'opened';
+    if (open.some((uri) => !this.#open.includes(uri))) this.#lastAction ??= 'opened';
     this.#open = open.join();
     this.#draw();
   }
@@ -250,12 +250,12 @@ export class Drafts implements vscode.Disposable {
   #show(draft: Draft | undefined): void {
     const { state } = this.#app.clusterView;
     const isChanged = JSON.stringify(draft) !== JSON.stringify(state.current.draft);
-    const isNews = draft !== undefined && isChanged && this.#deed !== undefined;
+    const isNews = draft !== undefined && isChanged && this.#lastAction !== undefined;
     const count = (state.current.draftNews?.count ?? 0) + 1;
-    state.set({ draft, ...(isNews && { draftNews: { count, isTyped: this.#deed === 'typed' } }) });
+    state.set({ draft, ...(isNews && { draftNews: { count, isTyped: this.#lastAction === 'typed' } }) });
     // The text may have changed again while this draft was drawn.
     const isCurrent = this.#typedIn === undefined || this.#app.manifests.of(this.#typedIn) !== undefined;
-    if (!this.#isOutdated && (isCurrent || this.#typedIn?.isClosed)) this.#deed = undefined;
+    if (!this.#isOutdated && (isCurrent || this.#typedIn?.isClosed)) this.#lastAction = undefined;
   }
 
   #compare(answer: PreviewAnswer, document: vscode.TextDocument): Promise<ComparedDraft | undefined> {

@@ -43,14 +43,14 @@ export function forecastWords(objects: readonly Forecast[], title: string): Word
     const { texts, note } = obstacleWords(stopped.obstacle, stopped.effects);
     return { outcome: 'fails', sentence: `After Apply, **${stopped.names.name}**’s ${texts[0]}.`, caveat: note };
   }
-  return { outcome: 'applies', sentence: `Apply will ${deeds(objects)}.`, caveat: doubt ?? sideEffect(objects) };
+  return { outcome: 'applies', sentence: `Apply will ${changesText(objects)}.`, caveat: doubt ?? sideEffect(objects) };
 }
 
 function named({ names }: Forecast): string {
   return `${names.kind} **${names.name}**`;
 }
 
-function deeds(objects: readonly Forecast[]): string {
+function changesText(objects: readonly Forecast[]): string {
   const created = objects.filter(({ relation }) => relation === 'absent');
   const changed = objects.filter(({ relation }) => relation !== 'absent');
   const creates = created.length > MAX_NAMED ? counted(created.length, 'object') : listed(created.map(named));

@@ -69,6 +69,8 @@ export async function filesToShare(
     // A link holds UTF-8. A file in UTF-8 keeps all its bytes, also a byte order mark.
     const text = isUtf16(bytes) ? validText(bytes) : validUtf8Text(bytes);
     const isText = text !== undefined && !text.includes('\0');
+    // A file beside its example has the user's own values, such as the passwords that `kubelab init` writes.
+    if (all.has(`${path}.example`)) continue;
     if (isText && files.size < LINK_LIMITS.files && isLinkPath(path) && check(path, text) === undefined)
       files.set(path, text);
   }

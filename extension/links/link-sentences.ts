@@ -68,7 +68,7 @@ function withLengthAdvice(link: Omit<MadeLink, 'isTooLong'>): MadeLink {
 export function leftOutWarnings({ leftOut }: MadeLink): readonly string[] {
   if (leftOut.length === 0) return [];
   return [
-    `The link lacks ${named(leftOut)}. A file stays out if it’s missing, hidden, binary, too large, oddly named, outside the terminal’s folder or only read by the shell, or if there are too many.`,
+    `The link lacks ${named(leftOut)}. A file stays out if it’s missing, hidden, your own copy of an example, binary, too large, oddly named, outside the terminal’s folder or only read by the shell, or if there are too many.`,
   ];
 }
 

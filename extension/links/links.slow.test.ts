@@ -385,3 +385,16 @@ test('an overlay of a link uses its own base, and none outside its folder', () =
       items: expect.arrayContaining([expect.objectContaining({ data: { colour: 'red' } })]),
     });
   }));
+
+test("a link leaves out the user's own copy of an example", () =>
+  withUser(
+    { files: { 'k8s/paint.yaml': files['paint.yaml'], 'k8s/secrets.yaml': '', 'k8s/secrets.yaml.example': '' } },
+    async (user) => {
+      await user.runs('applyFile', user.uri('k8s/paint.yaml'));
+      await user.runs('openKubelabTerminal');
+      await user.types('kubectl apply -f k8s');
+      await user.waits(1);
+      await user.answers('Copy Link to Cluster').runs('shareLink');
+      expect(user.transcript).toMatch(/The link lacks k8s.secrets.yaml\..*Files: k8s.paint.yaml$/ms);
+    },
+  ));

@@ -1,5 +1,5 @@
 // `kubelab init`: writes the manifests for a Compose file or a Dockerfile, and tries them.
-import { closeSync, mkdirSync, openSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, closeSync, mkdirSync, openSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { listed } from '../base/text/phrases.ts';
 import { printable } from '../base/text/printable.ts';
@@ -28,10 +28,11 @@ export async function init({ folder, composeFiles, profiles }: InitArguments, ou
   if (!result.ok) return fail(result.problem);
   const shown = (file: string): string => path.relative('', file);
   try {
+    for (const addition of result.additions) appendFileSync(addition.path, addition.text);
     writeAll(result.folder, result.files);
   } catch (error) {
     if (errorCode(error) === undefined) throw error;
-    return fail(`nothing was written, because ${shown(result.folder)} can't take the files: ${reasonOf(error)}`);
+    return fail(`kubelab couldn't write the files of ${shown(result.folder)}: ${reasonOf(error)}`);
   }
   const lines = [
     `Created from ${listed(result.sources)}:`,

@@ -17,7 +17,7 @@ export const REAL_CLUSTER_TITLES: Readonly<Record<RealCluster, string>> = {
 export const COMMANDS_FILE = 'REAL-CLUSTER.md';
 
 export const ABOUT_REAL_COMMANDS =
-  'These commands are for bash or zsh, at the top of your project. kubelab doesn’t run them, and hasn’t tried them on a real cluster.';
+  'These commands are for bash, at the top of your project. kubelab doesn’t run them, and hasn’t tried them on a real cluster.';
 
 /** Reads the value of `--commands`. A text says what is wrong with it. */
 export function readRealCluster(value: string | undefined): { readonly cluster: RealCluster | undefined } | string {

@@ -42,6 +42,7 @@ export const createFromCompose = defineCommand({
       options: { composeFiles: COMPOSE_NAME.test(uri.path) && !isUsual ? [pathOf(uri)] : [] },
     });
     if (!result.ok) return showProblem(result);
+    for (const { path, text } of result.additions) await append(host.uriOf(path), text);
     await writeAll(host.uriOf(result.folder), result.files);
     await showResult(app, result);
   },
@@ -65,6 +66,12 @@ async function showProblem({ problem, place }: Extract<InitResult, { ok: false }
   if (place === undefined || !(await host.files.exists(host.pathOf(host.uriOf(place.path))))) return;
   const start = new vscode.Position(place.line - 1, 0);
   await vscode.window.showTextDocument(host.uriOf(place.path), { selection: new vscode.Range(start, start) });
+}
+
+async function append(uri: vscode.Uri, text: string): Promise<void> {
+  const { fs } = vscode.workspace;
+  const old = (await host.files.exists(host.pathOf(uri))) ? await fs.readFile(uri) : [];
+  await fs.writeFile(uri, Uint8Array.from([...old, ...new TextEncoder().encode(text)]));
 }
 
 /** After an error, it removes what it has written. */

@@ -353,6 +353,8 @@ export interface ImageMatch {
   /** The stage and the arguments of its build. */
   readonly target?: string;
   readonly args?: Readonly<Record<string, string>>;
+  /** The names of further arguments, whose values are private or unknown. */
+  readonly unknownArgs?: readonly string[];
   /** The file that connects the two. Absent if only their names do. */
   readonly through?: string;
   /** The image is not built, and stays assumed. */

@@ -76,7 +76,7 @@ test('a cluster with a registry gets the image under a new name, after its names
   expect(registry.split('\n').filter((line) => /^\w/.test(line))).toEqual([
     'kubectl config current-context',
     'docker build -t site site',
-    'REGISTRY=registry.example.com/you # Put in your own.',
+    'REGISTRY=registry.example.com/you',
     'docker tag site "$REGISTRY"/site',
     'docker push "$REGISTRY"/site',
     'kubectl apply -f k8s/namespace.yaml',
@@ -85,6 +85,33 @@ test('a cluster with a registry gets the image under a new name, after its names
     'kubectl rollout status -n shop deployment/site --timeout=5m',
     'kubectl port-forward -n shop service/site 8080:81',
   ]);
+});
+
+test('the commands work for a project whose files are all at its top', async () => {
+  const files = {
+    Dockerfile: site['site/Dockerfile'] ?? [],
+    'build.sh': ['docker build -t site .'],
+    'app.yaml': [workload('Deployment', 'site')],
+    'service.yaml': [SERVICE],
+  };
+  expect(await pageAfter(files, (await commandsOf(files)).kind)).toContain('homemade\n');
+});
+
+test('a build argument from .env is named, but its value is never printed', async () => {
+  const args = '{ PYPI_REPO: "${PYPI_REPO}", STAGE: "${STAGE}", COLOUR: red }';
+  const { kind } = await commandsOf({
+    ...site,
+    'compose.yaml': [`services: { site: { image: site, build: { context: site, args: ${args} } } }`],
+    '.env': ['PYPI_REPO=https://bob:hunter2@pypi.example/simple\nSTAGE=hunter3'],
+  });
+  expect(kind).toContain('docker build -t site --build-arg COLOUR=red --build-arg PYPI_REPO --build-arg STAGE site\n');
+  expect(kind).toContain('First export PYPI_REPO and STAGE.');
+  expect(kind).not.toContain('hunter');
+});
+
+test('a placeholder that kubelab has filled in is named before the Apply', async () => {
+  const { kind } = await commandsOf({ 'k8s/app.yaml': [workload('Deployment', 'nginx:${TAG}'), SERVICE] });
+  expect(kind).toMatch(/replace these with values:\n# {3}k8s\/app.yaml: .*\$\{TAG}\n.*kubectl apply/s);
 });
 
 test('what no command can do is a note before the Apply', async () => {

@@ -25,7 +25,8 @@ const STARTS: Readonly<Record<RealCluster, Step>> = {
 
 /** The paths in the commands begin at the top of the repository. */
 export function realCommands(given: Written): RealCommands {
-  const showPath = (path: string): string => relativePath(given.request.project.root, path) || '.';
+  const { root } = given.request.project;
+  const showPath = (path: string): string => (path === root ? '.' : relativePath(root, path));
   const written = { ...given, request: { ...given.request, showPath } };
   const entries = REAL_CLUSTERS.map((cluster) => [cluster, scriptOf(stepsFor(written, cluster))]);
   return Object.fromEntries(entries) as RealCommands;
@@ -39,6 +40,7 @@ function stepsFor(written: Written, cluster: RealCluster): readonly Step[] {
     ...images.beforeApply,
     ...ingress.steps,
     ...needSteps(written.needs.filter((need) => !ingress.met.includes(need))),
+    placeholderStep(written),
     { comment: 'Apply your files.', commands: applyCommands(written) },
     ...images.afterApply,
     waitStep(written),
@@ -74,7 +76,7 @@ function needSteps(needs: readonly Need[]): readonly Step[] {
   const others = needs.filter((need) => !isMet(need) && !namespaces.includes(need) && !gatewayKinds.includes(need));
   return [
     {
-      comment: 'Install the kinds of the Gateway API.',
+      comment: 'Install the Gateway API CRDs.',
       commands:
         gatewayKinds.length === 0
           ? []
@@ -90,6 +92,17 @@ function needSteps(needs: readonly Need[]): readonly Step[] {
       commands: [],
     },
   ];
+}
+
+/** kubectl sends a file as it is, without the values that kubelab has put in. */
+function placeholderStep(written: Written): Step {
+  const notes = written.release.parts.flatMap((part) => {
+    const { source, path } = part;
+    if (!('text' in source) || isDelivered(written, part)) return [];
+    const texts = (source.fills ?? []).map(({ start, end }) => source.text.slice(start, end));
+    return texts.length === 0 ? [] : `${written.request.showPath(path)}: ${listed([...new Set(texts)], 8)}`;
+  });
+  return { comment: 'kubectl doesn’t fill in placeholders, so first replace these with values:', notes, commands: [] };
 }
 
 /** A Namespace or a definition must exist before the objects that use it, so its file gets a command of its own. */

@@ -1,7 +1,9 @@
 // The steps that bring the project's own images to the nodes of a real cluster.
+import { listed } from '../../../base/text/phrases.ts';
 import { shellLine, shellWord } from '../../../base/text/shell-word.ts';
 import { REGISTRY_HOST } from '../../../components/node/images/built/image-registry.ts';
 import { type PlacedContainer, type Workload, workloadOf } from '../../../manifests/application/workload.ts';
+import { isPassword } from '../../../manifests/project/compose/service-settings.ts';
 import type { ImageMatch } from '../../../manifests/project/project-types.ts';
 import type { RealCluster } from '../../../pictures/real-clusters.ts';
 import { isLocalImage } from '../met-needs.ts';
@@ -37,11 +39,15 @@ export function imageSteps(written: Written, cluster: RealCluster): ImageSteps {
     .filter(({ image }) => own.has(image));
   const images = [...new Set(uses.map(({ image }) => image))];
   const built = matches.filter(({ image }) => images.includes(image));
+  const exported = [...new Set(built.flatMap(unprintedArguments))];
   const build: Step = {
     comment: `Build your ${images.length === 1 ? 'image' : 'images'}.`,
-    notes: images
-      .filter((image) => !built.some((match) => match.image === image))
-      .map((image) => `kubelab found no Dockerfile for ${image}, so build it yourself.`),
+    notes: [
+      ...images
+        .filter((image) => !built.some((match) => match.image === image))
+        .map((image) => `kubelab found no Dockerfile for ${image}, so build it yourself.`),
+      ...(exported.length === 0 ? [] : [`First export ${listed(exported)}. docker reads the values from your shell.`]),
+    ],
     commands: built.map((match) => buildCommand(match, showPath)),
   };
   const { beforeApply, afterApply } =
@@ -49,14 +55,17 @@ export function imageSteps(written: Written, cluster: RealCluster): ImageSteps {
   return { beforeApply: [build, ...beforeApply], afterApply };
 }
 
-function buildCommand(
-  { image, dockerfile, context, target, args = {} }: ImageMatch,
-  pathOf: (path: string) => string,
-): string {
-  // Without a value, docker takes the argument from the environment.
-  const buildArguments = Object.entries(args).map(([name, value]) =>
-    SECRET_ARGUMENT.test(name) ? name : `${name}=${value}`,
-  );
+/** The build arguments whose values are unknown, or may be passwords. */
+function unprintedArguments({ args = {}, unknownArgs = [] }: ImageMatch): readonly string[] {
+  const secret = Object.entries(args).filter(([name, value]) => SECRET_ARGUMENT.test(name) || isPassword(name, value));
+  return [...secret.map(([name]) => name), ...unknownArgs];
+}
+
+function buildCommand(match: ImageMatch, pathOf: (path: string) => string): string {
+  const { image, dockerfile, context, target, args = {} } = match;
+  const unprinted = unprintedArguments(match);
+  const printed = Object.entries(args).filter(([name]) => !unprinted.includes(name));
+  const buildArguments = [...printed.map(([name, value]) => `${name}=${value}`), ...unprinted];
   return shellLine([
     ...['docker', 'build', '-t', image],
     ...(dockerfile === `${context}/Dockerfile` ? [] : ['-f', pathOf(dockerfile)]),
@@ -117,7 +126,7 @@ function pushSteps(written: Written, images: readonly string[], uses: readonly U
       {
         comment: 'Push to a registry that your cluster can pull from. A private one also needs imagePullSecrets.',
         commands: images.some(lacksRegistry)
-          ? ['REGISTRY=registry.example.com/you # Put in your own.', ...pushes]
+          ? ['# Replace this with your registry.', 'REGISTRY=registry.example.com/you', ...pushes]
           : pushes,
       },
       {

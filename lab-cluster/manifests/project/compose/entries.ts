@@ -134,7 +134,7 @@ export function inLongForm(entry: Entry, key = ''): Entry {
     const pairs = itemsAt(entry).map((item) => {
       const text = textAt(item);
       if (text === undefined || item === entry)
-        throw new ComposeError(item.place, `${key} must be a map, or a list of texts such as NAME=value`);
+        throw new ComposeError(item.place, `${key} must be a map, or a list of strings such as NAME=value`);
       const [name = '', ...rest] = text.split('=');
       return [name, { ...item, value: rest.length === 0 ? null : rest.join('=') }] as const;
     });

@@ -233,7 +233,7 @@ class Reader {
     });
     for (const [key, each] of fieldsOf(entryAt(entry, 'environment'))) {
       const text = each.value ?? outer.get(key) ?? outer.unset(key);
-      if (typeof text !== 'string') throw new ComposeError(each.place, 'the value of a variable must be a text');
+      if (typeof text !== 'string') throw new ComposeError(each.place, 'the value of a variable must be a string');
       variables.set(this.#privateValues.publicText(key), { text, place: each.place });
     }
     return { name, entry, variables, envFiles };

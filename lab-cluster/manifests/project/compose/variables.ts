@@ -29,6 +29,8 @@ const MAX_MARKERS = 60_000;
 const MAX_CHARACTERS = 200_000;
 
 export class PrivateValues {
+  /** The names in `${NAME:?message}` that nothing sets. Compose would refuse to start without them. */
+  readonly required = new Set<string>();
   readonly #values: PrivateValue[] = [];
   readonly #indexes = new Map<string, number>();
 
@@ -109,6 +111,7 @@ function substitute(inside: string, scope: Scope, place: ComposeError['place']):
   const value = scope.get(name);
   const isSet = value !== undefined && (colon !== ':' || privateValues.revealed(value) !== '');
   if (operator === '+') return isSet ? interpolate(operand, scope, place) : '';
+  if (operator === '?' && value === undefined) privateValues.required.add(name);
   if (operator !== '-') return value ?? scope.unset(name);
   const fallback = interpolate(operand, scope, place);
   const hidden = privateValues.of(value ?? '');

@@ -33,15 +33,16 @@ export function projectImages({ root, files, paths, objects, corrections = {} }:
   const found = isEmpty ? [] : matchImages(usedImages(objects), repository, corrections);
   let definitions: readonly ImageDefinition[] | undefined;
   return {
-    matches: found.map(({ used, dockerfile, context, target, args = {}, through, isDoubtful, isExact }) => ({
+    matches: found.map(({ used, dockerfile, context, target, args = {}, unknownArgs = [], through, ...match }) => ({
       image: used.image,
       dockerfile,
       context,
       ...(target !== undefined && { target }),
       ...(Object.keys(args).length > 0 && { args }),
+      ...(unknownArgs.length > 0 && { unknownArgs }),
       ...(through !== undefined && { through }),
-      ...(isDoubtful && { isDoubtful }),
-      ...(isExact === true && { isExact }),
+      ...(match.isDoubtful && { isDoubtful: true }),
+      ...(match.isExact === true && { isExact: true }),
     })),
     settingFiles: ({ dockerfile, context }) => settingFiles(dockerfile, context, repository),
     definitions: () =>

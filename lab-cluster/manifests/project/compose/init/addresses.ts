@@ -24,6 +24,8 @@ export class Addresses {
   readonly #calledPorts = new Map<Draft, Set<number>>();
   /** The names that an image may use, where no address can be changed. */
   readonly #fixedNames = new Set<string>();
+  /** The private variables whose whole value is the host of an address. */
+  readonly #privateHosts = new Set<string>();
   /** Their ports must not reach a Service. */
   readonly #privateCalls: { readonly draft: Draft; readonly port: number; readonly variable: string }[] = [];
   readonly #conversion: Conversion;
@@ -66,7 +68,7 @@ export class Addresses {
 
   /** The same as `renamed`, except that the port of a private address must not reach a Service. */
   renamedInSecret(text: string, variable: string): string {
-    return this.#replaceHosts(text, variable, (draft) => draft.name);
+    return this.#replaceHosts(text, this.#privateHosts.has(variable) ? 'HOST' : variable, (draft) => draft.name);
   }
 
   #replaceHosts(text: string, variable: string, nameOf: (draft: Draft, host: string, port?: string) => string): string {
@@ -112,6 +114,8 @@ export class Addresses {
       // The host may be private, but the port may not.
       const isPublic = (port: string): boolean => privateValues.publicText(text).includes(`:${port}`);
       this.#replaceHosts(privateValues.revealed(text), name, (draft, host, port) => {
+        for (const each of text.includes(host) ? [] : privateValues.in(text))
+          if (each.value === host) this.#privateHosts.add(each.name);
         if (port !== undefined && !isPublic(port))
           this.#privateCalls.push({ draft, port: Number(port), variable: name });
         this.#noteCall(draft, port === undefined ? paired : (isPublic(port) && port) || undefined);
@@ -218,15 +222,16 @@ function portComments(draft: Draft): readonly Comment[] {
   );
   const published = itemsAt(settings, 'ports').flatMap(portsIn);
   const pairs = published.flatMap(({ port, published = port, protocol }) =>
-    protocol === 'TCP' ? `${published}:${port}` : [],
+    // Only root may open a port below 1024.
+    protocol === 'TCP' ? `${Number(published) < 1024 ? Number(published) + 8000 : published}:${port}` : [],
   );
-  const forward =
-    pairs.length === 0
-      ? ''
-      : ` From your computer, run: kubectl port-forward service/${name} ${[...new Set(pairs)].slice(0, 4).join(' ')}`;
+  const forward = pairs.length === 0 ? '' : ' From your computer, run:';
   return [
     published.length > 0 &&
       `ports: only pods can reach this Service. For visitors, add an Ingress or type: LoadBalancer.${forward}`,
+    pairs.length > 0 && {
+      command: `kubectl port-forward service/${name} ${[...new Set(pairs)].slice(0, 4).join(' ')}`,
+    },
     ...ofItems,
     ...unusedPorts(draft).map(
       (port) => `expose: this image usually doesn't listen on ${port}. If yours does, add that port.`,

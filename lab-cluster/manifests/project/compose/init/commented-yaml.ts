@@ -2,7 +2,8 @@
 import { Document, type Node, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml';
 import { printable } from '../../../../base/text/printable.ts';
 
-export type Comment = string | false | undefined;
+/** A command stays on one line, so that it can be copied. */
+export type Comment = string | { readonly command: string } | false | undefined;
 
 class Commented {
   readonly value: unknown;
@@ -21,8 +22,13 @@ const COMMENT_LINE = /\S.{0,94}(?=\s|$)|\S+/g;
 export function commented(value: unknown, ...comments: readonly Comment[]): unknown {
   return new Commented(
     value,
-    comments.flatMap((comment) => comment || []),
+    comments.flatMap((comment) => (comment ? linesOf(comment) : [])),
   );
+}
+
+function linesOf(comment: string | { readonly command: string }): string {
+  if (typeof comment !== 'string') return `  ${printable(comment.command).replaceAll('\n', ' ')}`;
+  return (printable(comment.replace(/\s+/g, ' ')).match(COMMENT_LINE) ?? []).join('\n');
 }
 
 /** Empty maps and lists are left out. */
@@ -31,7 +37,7 @@ export function yamlText(documents: readonly unknown[]): string {
     const { node, comments } = nodeOf(value);
     if (node === undefined) return [];
     node.commentBefore = commentText(comments);
-    // Kubernetes reads YAML 1.1, in which `yes` and `on` aren't texts.
+    // Kubernetes reads YAML 1.1, in which `yes` and `on` aren't strings.
     const document = new Document(node, { compat: 'yaml-1.1' });
     return document.toString({ lineWidth: 0, flowCollectionPadding: false, blockQuote: 'literal' });
   });
@@ -39,9 +45,7 @@ export function yamlText(documents: readonly unknown[]): string {
 }
 
 function commentText(comments: readonly string[]): string | null {
-  const lines = [...new Set(comments)].flatMap(
-    (text) => printable(text.replace(/\s+/g, ' ')).match(COMMENT_LINE) ?? [],
-  );
+  const lines = [...new Set(comments)].flatMap((text) => text.split('\n'));
   return lines.map((line) => ` ${line}`).join('\n') || null;
 }
 

@@ -127,7 +127,7 @@ export class ContainerWriter {
       const line = textAt(entry);
       const { words, rest } = line === undefined ? { words: textsAt(entry), rest: '' } : splitCommand(line);
       if (/^["']/.test(rest) || entry.value instanceof Map)
-        throw new ComposeError(entry.place, `${key} must be a list, or a text that closes its quotes`);
+        throw new ComposeError(entry.place, `${key} must be a list, or a string that closes its quotes`);
       const hasMoreWords =
         line !== undefined && splitCommand(privateValues.revealed(line)).words.length !== words.length;
       const list = commented(

@@ -236,3 +236,39 @@ test.each([
     problem: expect.stringContaining(problem),
   });
 });
+
+test.each([
+  ['.env', [{ path: '/shop/.dockerignore', text: '\nk8s/secrets.yaml\n' }]],
+  ['.env\r\n', [{ path: '/shop/.dockerignore', text: 'k8s/secrets.yaml\r\n' }]],
+  ['.env\nk8s/\n', []],
+])('keeps the private values out of an image whose .dockerignore has %j', (ignored, additions) => {
+  const files = { Dockerfile: 'FROM nginx\nCOPY . /site', '.env': 'PASSWORD=x', '.dockerignore': ignored };
+  expect(created('  web: {build: ., env_file: .env}', files).additions).toEqual(additions);
+});
+
+test('renames a private host, and gives no empty value to a variable that Compose requires', () => {
+  const environment = '{URL: "pg://u@${DB}:5432", JWT: "${JWT:?set it}", MODE: "${MODE}"}';
+  const { object, comments } = created(
+    `  my_db: {image: acme/db}\n  web: {image: acme/web, environment: ${environment}}`,
+    {
+      '.env': 'DB=my_db',
+    },
+  );
+  expect(valueAt(object('Secret', 'shop-env'), ['stringData'])).toEqual({ DB: 'my-db', MODE: '' });
+  expect(comments).toContain('Add the key JWT here');
+});
+
+test('a read-only container can still write to an anonymous volume', () => {
+  const { pod } = created('  web: {image: acme/web, read_only: true, volumes: [/cache]}');
+  expect(pod('web')).toMatchObject({
+    volumes: [{ emptyDir: {} }],
+    containers: [{ volumeMounts: [{ mountPath: '/cache' }] }],
+  });
+});
+
+test('a command in a comment can be copied as it is', () => {
+  const build = `{context: ., args: {GREETING: "hello  ${'big '.repeat(25)}world"}}`;
+  const { files } = created(`  web: {build: ${build}, ports: ["80:80"]}`, { Dockerfile: 'FROM nginx' });
+  expect(files[0]?.text).toMatch(/# +docker build .*'GREETING=hello {2}big .*world' \.\n/);
+  expect(files[0]?.text).toMatch(/# +kubectl port-forward service\/web 8080:80\n/);
+});

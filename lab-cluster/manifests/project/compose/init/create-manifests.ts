@@ -23,6 +23,7 @@ import { Addresses } from './addresses.ts';
 import { type Comment, commented, yamlText } from './commented-yaml.ts';
 import { ContainerWriter } from './container.ts';
 import { Conversion, type Draft, manifest, otherKeys, SECRETS_FILE, validName } from './conversion.ts';
+import { type Addition, dockerIgnoreLines, linkProblem } from './docker-ignore.ts';
 import { mountsOf } from './mounts.ts';
 import { volumesOf } from './volumes.ts';
 import { workloadOf } from './workload.ts';
@@ -50,6 +51,8 @@ export type InitResult =
       readonly sources: readonly string[];
       /** Write them in this order, so that Git ignores the private file from its first moment. */
       readonly files: readonly NewFile[];
+      /** Append these first, and create a file that doesn't exist. */
+      readonly additions: readonly Addition[];
       /** Whole sentences about what the user must know or do. */
       readonly notes: readonly string[];
     };
@@ -96,7 +99,11 @@ export function createManifests(request: ProjectRequest, given: SourceFiles, opt
       };
     const conversion = new Conversion(compose, repository, folder, isPrivate);
     const unread = others.filter((path) => !compose.paths.includes(path));
-    const { files: created, notes } = convert(
+    const {
+      files: created,
+      notes,
+      builds,
+    } = convert(
       conversion,
       options.profiles ?? [],
       unread.map((path) =>
@@ -106,14 +113,23 @@ export function createManifests(request: ProjectRequest, given: SourceFiles, opt
       ),
     );
     const target = `${folder}/k8s`;
-    const problem = obstacle(created, target, files, (path) => git?.isTracked(path) === true);
+    const hasSecrets = conversion.privateSecrets.size > 0;
+    const additions = hasSecrets ? dockerIgnoreLines(builds, `${target}/${SECRETS_FILE}`, repository) : [];
+    const problem =
+      obstacle(created, target, files, (path) => git?.isTracked(path) === true) ?? linkProblem(additions, conversion);
     if (problem !== undefined) return { ok: false, problem };
     const sources = [...new Set(compose.paths)].map((path) => conversion.shown(path));
     return {
       ok: true,
       folder: target,
       sources,
-      notes,
+      notes: [
+        ...notes,
+        ...additions.map(
+          ({ path }) => `${conversion.shown(path)} has a new line, which keeps k8s/${SECRETS_FILE} out of your image.`,
+        ),
+      ],
+      additions,
       files: created.map((file) => ({ ...file, path: `${target}/${file.path}` })),
     };
   } catch (error) {
@@ -275,11 +291,13 @@ function activeServices(
   return active;
 }
 
-function convert(
-  conversion: Conversion,
-  profiles: readonly string[],
-  unread: readonly string[],
-): { readonly files: readonly NewFile[]; readonly notes: readonly string[] } {
+interface Converted {
+  readonly files: readonly NewFile[];
+  readonly notes: readonly string[];
+  readonly builds: readonly ComposeBuild[];
+}
+
+function convert(conversion: Conversion, profiles: readonly string[], unread: readonly string[]): Converted {
   const { compose } = conversion;
   const active = activeServices(compose, profiles);
   // A name that is valid already must stay with its own service.
@@ -305,7 +323,11 @@ function convert(
     };
   });
   const secrets = secretFiles(conversion, addresses);
-  return { files: [...secrets.files, ...manifests], notes: [...notes, ...secrets.notes] };
+  return {
+    files: [...secrets.files, ...manifests],
+    notes: [...notes, ...secrets.notes],
+    builds: drafts.flatMap(({ build }) => build ?? []),
+  };
 }
 
 function projectNotes({ services, top, privateValues }: Compose, drafts: readonly Draft[]): readonly string[] {
@@ -340,7 +362,7 @@ function topComments({ top }: Compose, drafts: readonly Draft[]): readonly Comme
 }
 
 /** kubectl skips the example because of its ending, so an empty value never replaces a real one. */
-function secretFiles({ privateSecrets }: Conversion, addresses: Addresses): ReturnType<typeof convert> {
+function secretFiles({ privateSecrets, compose }: Conversion, addresses: Addresses): Omit<Converted, 'builds'> {
   if (privateSecrets.size === 0) return { files: [], notes: [] };
   const example = `${SECRETS_FILE}.example`;
   const textOf = (header: string, shown: (key: string, value: string | undefined) => unknown): string =>
@@ -376,11 +398,13 @@ function secretFiles({ privateSecrets }: Conversion, addresses: Addresses): Retu
         `Copy k8s/${example} to k8s/${SECRETS_FILE}, and fill in ${empty.length === 0 ? 'the variables' : listed(empty)}.`,
       ],
     };
-  const text = textOf(`Git ignores this file. If you add a key, also add it to ${example}.`, (key, value) =>
-    value === undefined
-      ? commented('', 'Nothing sets this value yet. Fill it in.')
-      : addresses.renamedInSecret(value, key),
-  );
+  const text = textOf(`Git ignores this file. If you add a key, also add it to ${example}.`, (key, value) => {
+    if (value !== undefined) return addresses.renamedInSecret(value, key);
+    // With an empty value, the pod would start where Compose refuses to.
+    if (compose.privateValues.required.has(key))
+      return commented(undefined, `Add the key ${key} here. Compose requires it, but nothing sets it yet.`);
+    return commented('', 'Nothing sets this value yet. Fill it in.');
+  });
   return {
     files: [...files, { path: SECRETS_FILE, role: 'private', text }],
     notes: [

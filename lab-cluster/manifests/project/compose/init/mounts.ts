@@ -1,5 +1,6 @@
 // Reads what a service mounts, and decides what each mount becomes: a claim, a ConfigMap or Secret, or only a comment.
 import { isUtf16, validText } from '../../../../base/text/file-text.ts';
+import { listed } from '../../../../base/text/phrases.ts';
 import { isBelow } from '../../../../clients/rendering/is-below.ts';
 import { nameOf } from '../../../sources/source-of.ts';
 import { type Entry, entryAt, isOn, itemsAt, pathFrom, textAt, textsAt } from '../entries.ts';
@@ -22,7 +23,7 @@ export interface MountedFiles {
 type Storage =
   | MountedFiles
   | { readonly type: 'claim'; readonly id: string; readonly name: string }
-  | { readonly type: 'memory' | 'nothing' };
+  | { readonly type: 'memory' | 'scratch' | 'nothing' };
 
 export interface Mount {
   readonly target: string;
@@ -92,6 +93,11 @@ function volumeMount(item: Entry, draft: Draft, conversion: Conversion): Mount {
     if (type === 'tmpfs') return { storage: { type: 'memory' }, comments: [] };
     if (type === 'bind') return boundPath({ item, source, target, isReadOnly }, draft, conversion);
     if (type !== 'volume') return nothing(`Not converted: the volume of the type ${type} at ${target}.`);
+    if (source === '' && isOn(draft.settings, 'read_only'))
+      return {
+        storage: { type: 'scratch' },
+        comments: ["This keeps the folder writable. It starts empty, without the image's files."],
+      };
     if (source === '' || (draft.build !== undefined && BUILD_OUTPUT.test(target)))
       return nothing(`volumes: ${target} gets no volume, because an empty one would hide the image's files there.`);
     const declared = entryAt(conversion.compose.top, 'volumes', source);
@@ -170,7 +176,10 @@ function boundPath(
     return nothing(
       `volumes: ${source} has too much for a ConfigMap, or files that aren't text. Copy it to ${target} in an image of your own.`,
     );
-  return { storage, comments: [] };
+  const skipped = (repository.files.names(path) ?? []).filter(
+    (each) => repository.filesAt(`${path}/${each}`).length === 0,
+  );
+  return { storage, comments: [skipped.length > 0 && `The copy of ${source} lacks ${listed(skipped, 8)}.`] };
 }
 
 function filesOf(

@@ -2,7 +2,7 @@
 import { nameOf } from '../../../sources/source-of.ts';
 import { textAt } from '../entries.ts';
 import type { Addresses } from './addresses.ts';
-import { commented } from './commented-yaml.ts';
+import { type Comment, commented } from './commented-yaml.ts';
 import { ALREADY_PUBLIC } from './container.ts';
 import { type Conversion, type Draft, manifest, SECRETS_FILE, validKey } from './conversion.ts';
 import type { Mount, MountedFiles } from './mounts.ts';
@@ -64,12 +64,12 @@ export function volumesOf(draft: Draft, all: AllMounts, conversion: Conversion, 
     }
     if (!('texts' in storage)) {
       const name = volumeName(target, nameOf(target));
-      volumes.set(name, { name, emptyDir: { medium: 'Memory' } });
+      volumes.set(name, { name, emptyDir: { medium: storage.type === 'memory' ? 'Memory' : '' } });
       return commented({ name, mountPath: target }, ...comments);
     }
-    const { volume, object, keys, name: objectName, comment } = filesVolume(storage, conversion, addresses);
+    const { volume, object, keys, name: objectName, comments: notes } = filesVolume(storage, conversion, addresses);
     const name = volumeName(storage.id, objectName);
-    volumes.set(name, commented({ name, ...volume }, comment));
+    volumes.set(name, commented({ name, ...volume }, ...notes));
     objects.push(object);
     return commented({ name, mountPath: target, subPath: storage.isFolder ? undefined : keys[0] }, ...comments);
   });
@@ -141,16 +141,19 @@ function filesVolume(
   };
   const volume =
     kind === 'ConfigMap' ? { configMap: { name, ...fields } } : { secret: { secretName: name, ...fields } };
-  const result = { name, keys, volume, object: undefined, comment: undefined };
+  const result = { name, keys, volume, object: undefined, comments: [] as readonly Comment[] };
   if (type === 'private') {
     for (const [at, key] of keys.entries()) conversion.privateSecret(name, source).set(key, values[at]);
-    return { ...result, comment: `The content of ${source} stays out of Git. It goes into ${SECRETS_FILE}.` };
+    return { ...result, comments: [`The content of ${source} stays out of Git. It goes into ${SECRETS_FILE}.`] };
   }
   if (values.length === 0 || values.includes(undefined)) {
     const command = `kubectl create ${kind === 'Secret' ? 'secret generic' : 'configmap'} ${name} --from-file=${isFolder ? 'FOLDER' : `${keys[0]}=FILE`}`;
     return {
       ...result,
-      comment: `${source} is missing, too large, or not text. Create this ${kind} yourself: ${command}`,
+      comments: [
+        `${source} is missing, outside the project, too large, or not text. Create this ${kind} yourself:`,
+        { command },
+      ],
     };
   }
   const data = Object.fromEntries(

@@ -158,7 +158,7 @@ function buildComments({ build, image, settings }: Draft, conversion: Conversion
   ];
   return [
     "Kubernetes doesn't build images. Build this one, and then push it or load it into your cluster:",
-    shellLine(['docker', 'build', '-t', image, ...words]),
+    { command: shellLine(['docker', 'build', '-t', image, ...words]) },
     otherKeys(entryAt(settings, 'build'), 'build', ['context', 'dockerfile', 'target', 'args']),
   ];
 }
@@ -236,7 +236,7 @@ function privateComments({ service }: Draft, conversion: Conversion): readonly C
           : `the value of ${name} in ${conversion.shown(file)} stays out of Git`;
       const advice =
         fallback === undefined
-          ? `Put a value in the place of ${name} yourself`
+          ? `Supply a value for ${name} yourself`
           : 'This file uses its default, so check that it fits';
       return `${key}: ${reason}. ${advice}.`;
     });

@@ -26,8 +26,8 @@ export function composeBuilds(path: string, variables: Variables, repository: Re
       textAt(entry, 'build', 'dockerfile') === undefined && nameOf(build.dockerfile) === 'Dockerfile'
         ? ''
         : relativePath(build.context, build.dockerfile);
-    const args = Object.entries(build.args).flatMap(([key, value]) =>
-      value === `\${${key}}` ? [] : filled(`${key}=${value}`),
+    const args = Object.entries(build.args).map(([key, value]) =>
+      value === `\${${key}}` ? `${key}=*` : filled(`${key}=${value}`),
     );
     const paths = { folder: '.', context: filled(fromFile(build.context)), dockerfile: filled(dockerfile) };
     return { ...paths, names, target: filled(build.target ?? ''), args, isInContext: true, service: name };

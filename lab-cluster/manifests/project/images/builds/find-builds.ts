@@ -2,6 +2,7 @@
 import { splitVariable } from '../../../../components/node/images/built/built-image.ts';
 import { folderOf } from '../../../validation/warnings/folders.ts';
 import { COMPOSE_NAME } from '../../compose/compose-files.ts';
+import { isPassword } from '../../compose/service-settings.ts';
 import type { Repository } from '../repository.ts';
 import { composeBuilds } from './compose-builds.ts';
 import { scriptBuilds } from './script-builds.ts';
@@ -14,6 +15,8 @@ export interface BuildSettings {
   readonly context?: string | undefined;
   readonly target?: string | undefined;
   readonly args?: Readonly<Record<string, string>> | undefined;
+  /** The names of further arguments, whose values are private or unknown. */
+  readonly unknownArgs?: readonly string[] | undefined;
 }
 
 export interface Build extends BuildSettings, Pick<WrittenBuild, 'names' | 'service'> {
@@ -64,8 +67,9 @@ export function findBuilds(repository: Repository): readonly Build[] {
         // The other variables of that file may be passwords.
         const ofImages = settings.flatMap((pair) =>
           pair &&
-          /IMAGE|REGISTRY|REPO|PROJECT|APP_NAME|TAG|VERSION/.test(pair[0]) &&
-          !/PASS|TOKEN|SECRET|KEY|AUTH$/.test(pair[0])
+          /IMAGE|REGISTRY|REPO|PROJECT|APP_NAME|(?<!S)TAG|VERSION/.test(pair[0]) &&
+          !/PASS|TOKEN|SECRET|KEY|AUTH$/.test(pair[0]) &&
+          !isPassword(...pair)
             ? [pair]
             : [],
         );
@@ -110,6 +114,7 @@ function located(
         names: written.names,
         target: /^[\w.-]+$/.exec(target)?.[0],
         args: Object.fromEntries(written.args.filter((each) => /^\w+=[^*]*$/.test(each)).map(splitVariable)),
+        unknownArgs: written.args.flatMap((each) => /^(\w+)=.*\*/s.exec(each)?.[1] ?? []),
         ...(service !== undefined && { service }),
       },
     ];
