@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { serveSite } from '../../scripts/lib/local-site.mjs';
 import { axeFindings } from '../test/drive/lesson.ts';
 import type { PageTab } from '../test/web-app/driver.ts';
-import { button, message, ready, runCommand, shareCluster } from '../test/web-app/file-steps.ts';
+import { answer, button, message, ready, runCommand, shareCluster } from '../test/web-app/file-steps.ts';
 import { onTestFinished, test } from '../test/web-app/page-tests.ts';
 import { chooseTheme, LESSON_1, untilAddress } from '../test/web-app/window.ts';
 import { embedSnippet } from './embed/embedded.ts';
@@ -48,7 +48,8 @@ test('after a lesson, an edit shows its effect, each mistake has a way on, and a
   expect(await marked.allTextContents()).toEqual(['          image: nginx:9.99']);
   expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
   await shoot(tab, 'edited');
-  await runCommand(tab, 'Diff');
+  await tab.editor.getByRole('button', { name: 'More…' }).first().click();
+  await answer(tab, 'Diff');
   const removed = tab.editor.locator('del', { hasText: 'image: nginx:1.27' });
   await expect
     .poll(() => removed.evaluate((line) => line.getBoundingClientRect().bottom - innerHeight))

@@ -1,5 +1,6 @@
 // Tests the draft of the user's edits in Chromium: from the first screen of the playground to Apply on the card.
 import { expect } from '@playwright/test';
+import { showTab } from '../test/drive/cluster-page.ts';
 import type { PageTab } from '../test/web-app/driver.ts';
 import { button } from '../test/web-app/file-steps.ts';
 import { test } from '../test/web-app/page-tests.ts';
@@ -31,7 +32,7 @@ test('the playground opens on its draft, an edit is drawn over the cluster, and 
   const sample = await tab.copyText();
   await apply.click();
   await button(tab, '3/3 ready').waitFor();
-  await cluster.getByRole('button', { name: 'Back' }).click();
+  await showTab(cluster.locator('kl-cluster-view'), 'Application');
   await expect(chip).toHaveText('Now');
 
   await tab.replaceText(sample.replace('replicas: 3', 'replicas: 4'));
