@@ -63,8 +63,15 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
         if (shown.length < MAX_READ_BYTES && bytes.includes('Pending')) shown += `${bytes.slice(0, MAX_READ_BYTES)}\n`;
         return print(bytes);
       };
-      const code = yield* create(recordingWrites(link, written, rejections)).run(process);
-      if (machinesOf(link) === undefined || !isUsersCluster(link)) return code;
+      const givesNotes = (): boolean => machinesOf(link) !== undefined && isUsersCluster(link);
+      const ofPods: string[] = [];
+      const notePods = (): void => {
+        if (givesNotes() && showsErrors(process)) ofPods.push(...newPodNotes(link.cluster));
+      };
+      // `kubectl run --rm` deletes its pod before it ends.
+      const beforeDelete = process.argv.includes('--rm') ? notePods : undefined;
+      const code = yield* create(recordingWrites(link, written, rejections, beforeDelete)).run(process);
+      if (!givesNotes()) return code;
       const { store } = link.cluster.parts;
       // A custom kind can have a built-in kind's name, with other fields.
       const builtIn = written.filter(({ apiVersion }) => isBuiltInGroup(groupOf(apiVersion)));
@@ -80,7 +87,7 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
         notes.add(IGNORED_POLICY);
       if (rejections.some((text) => NEEDS_IPV6.test(text))) notes.add(ONLY_IPV4);
       for (const note of estimateNotes(process.argv, written, store)) notes.add(note);
-      const ofPods = showsErrors(process) ? newPodNotes(link.cluster) : [];
+      notePods();
       for (const note of [...[...notes].slice(0, MAX_NOTES), ...ofPods])
         yield* process.complain(toBytes(`kubelab: ${note}\n`));
       return code;
@@ -88,9 +95,15 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
   };
 }
 
-function recordingWrites(link: ComputerLink, written: KubeObject[], rejections: string[]): ComputerLink {
-  const send: ComputerLink['send'] = (request, done) =>
-    link.send(request, (result) => {
+function recordingWrites(
+  link: ComputerLink,
+  written: KubeObject[],
+  rejections: string[],
+  beforeDelete?: () => void,
+): ComputerLink {
+  const send: ComputerLink['send'] = (request, done) => {
+    if (request.method === 'DELETE') beforeDelete?.();
+    return link.send(request, (result) => {
       const isWrite =
         request.method !== 'GET' && request.method !== 'DELETE' && request.query?.['dryRun'] === undefined;
       if (isWrite && typeof result !== 'string' && valueAt(result.body, ['metadata', 'uid']))
@@ -98,6 +111,7 @@ function recordingWrites(link: ComputerLink, written: KubeObject[], rejections: 
       if (isWrite && typeof result !== 'string' && result.code === 422) rejections.push(JSON.stringify(result.body));
       done(result);
     });
+  };
   return Object.create(link, { send: { value: send }, wrapped: { value: link.wrapped ?? link } }) as ComputerLink;
 }
 

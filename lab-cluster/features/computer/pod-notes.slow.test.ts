@@ -41,6 +41,11 @@ test('says that the configuration of an image without a simulated server has no 
   expect(notes()).toMatch(/^kubelab: the configuration in \/usr\/local\/etc\/haproxy has no effect.* haproxy:1\.\n$/);
 });
 
+test('names a placeholder whose pod is deleted by the same command', () => {
+  const { stderr } = own.run('timeout 60 kubectl run once --rm -i --restart=Never --image=acme/once:1 -- --version');
+  expect(stderr).toContain('a placeholder runs for acme/once:1');
+});
+
 test('says that nginx has no cache if its configuration asks for one', () => {
   start(
     own,
