@@ -56,7 +56,7 @@ test('after a lesson, an edit shows its effect, each mistake has a way on, and a
     .toBeLessThan(0);
   await shoot(tab, 'diff');
   await tab.openFile('first-app.yaml');
-  await tab.cluster.getByRole('button', { name: 'Apply', exact: true }).click();
+  await tab.apply();
   await marked.waitFor({ state: 'detached' });
 
   await runCommand(tab, 'Show Events');
