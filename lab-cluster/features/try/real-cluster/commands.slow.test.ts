@@ -71,6 +71,22 @@ test.each([
   expect(await pageAfter(files, (await commandsOf(files))[cluster])).toContain('homemade\n');
 });
 
+test('a Dockerfile at the top of the project is built in the current folder', async () => {
+  const { 'site/Dockerfile': dockerfile = [], ...manifests } = site;
+  const files = { ...manifests, Dockerfile: dockerfile };
+  const { kind } = await commandsOf(files);
+  expect(kind).toContain('docker build -t site .\n');
+  expect(await pageAfter(files, kind)).toContain('homemade\n');
+});
+
+test('a Secret that the user must still make from its example is applied with the folder', async () => {
+  const { kind } = await commandsOf({
+    'k8s/app.yaml': [workload('Deployment', 'nginx:1.27', 'envFrom: [{ secretRef: { name: login } }]')],
+    'k8s/secrets.yaml.example': ['apiVersion: v1\nkind: Secret\nmetadata: { name: login, namespace: shop }'],
+  });
+  expect(kind).toMatch(/Copy k8s\/secrets.yaml.example to k8s\/secrets.yaml,.*kubectl apply -f k8s\n/s);
+});
+
 test('a cluster with a registry gets the image under a new name, after its namespace', async () => {
   const { registry } = await commandsOf(site);
   expect(registry.split('\n').filter((line) => /^\w/.test(line))).toEqual([

@@ -7,6 +7,7 @@ import { needText } from '../../../manifests/project/needs/need-text.ts';
 import type { Need } from '../../../manifests/project/needs/need-types.ts';
 import type { ReleasePart } from '../../../manifests/project/release.ts';
 import { relativePath } from '../../../manifests/sources/places.ts';
+import { folderOf } from '../../../manifests/validation/warnings/folders.ts';
 import { REAL_CLUSTERS, type RealCluster, type RealCommands } from '../../../pictures/real-clusters.ts';
 import { stageOf } from '../order.ts';
 import { isDelivered } from '../trial.ts';
@@ -39,7 +40,10 @@ function stepsFor(written: Written, cluster: RealCluster): readonly Step[] {
     { ...STARTS[cluster], commands: STARTS[cluster].commands.map((line) => line + policyOption(written, cluster)) },
     ...images.beforeApply,
     ...ingress.steps,
-    ...needSteps(written.needs.filter((need) => !ingress.met.includes(need))),
+    ...needSteps(
+      written,
+      written.needs.filter((need) => !ingress.met.includes(need)),
+    ),
     placeholderStep(written),
     { comment: 'Apply your files.', commands: applyCommands(written) },
     ...images.afterApply,
@@ -67,13 +71,18 @@ function policyOption({ model }: Written, cluster: RealCluster): string {
   return cluster === 'minikube' && model.around.ofKind('NetworkPolicy').length > 0 ? ' --cni=calico' : '';
 }
 
-function needSteps(needs: readonly Need[]): readonly Step[] {
+function needSteps(written: Written, needs: readonly Need[]): readonly Step[] {
   const namespaces = needs.filter(({ kind }) => kind === 'Namespace');
   const gatewayKinds = needs.filter(({ standIn }) => standIn.addOn === 'gatewayKinds');
   // kind, minikube and nearly all other clusters have a default StorageClass. Images have steps of their own.
   const isMet = ({ kind, name, madeFrom }: Need): boolean =>
     kind === 'image' || (kind === 'StorageClass' && name === '') || madeFrom !== undefined;
   const others = needs.filter((need) => !isMet(need) && !namespaces.includes(need) && !gatewayKinds.includes(need));
+  const folders = new Set(written.release.parts.map(({ path }) => folderOf(path)));
+  const copies = [...folders]
+    .flatMap((folder) => unfilledExamples(folder, written))
+    .map(written.request.showPath)
+    .map((path) => `Copy ${path}.example to ${path}, and fill in your values.`);
   return [
     {
       comment: 'Install the Gateway API CRDs.',
@@ -88,7 +97,7 @@ function needSteps(needs: readonly Need[]): readonly Step[] {
     },
     {
       comment: 'Your files also need the following, which you must provide:',
-      notes: others.map(needText),
+      notes: [...others.map(needText), ...(others.some(({ kind }) => kind === 'Secret') ? copies : [])],
       commands: [],
     },
   ];
@@ -103,6 +112,15 @@ function placeholderStep(written: Written): Step {
     return texts.length === 0 ? [] : `${written.request.showPath(path)}: ${listed([...new Set(texts)], 8)}`;
   });
   return { comment: 'kubectl doesn’t fill in placeholders, so first replace these with values:', notes, commands: [] };
+}
+
+/** The paths of missing files such as secrets.yaml, which the user makes from an example in the same folder. */
+function unfilledExamples(folder: string, { request }: Written): readonly string[] {
+  const names = request.project.files.names(folder) ?? [];
+  return names
+    .flatMap((name) => /^.*secret.*\.ya?ml(?=\.example$)/.exec(name) ?? [])
+    .filter((name) => !names.includes(name))
+    .map((name) => `${folder}/${name}`);
 }
 
 /** A Namespace or a definition must exist before the objects that use it, so its file gets a command of its own. */
@@ -144,15 +162,17 @@ function applyCommands(written: Written): readonly string[] {
 }
 
 /** A folder stands for its files, if kubectl would find no other file in it that isn't applied anyway. */
-function withFolders(parts: readonly ReleasePart[], { request: { project }, release }: Written): readonly string[] {
-  const folderOf = (path: string): string => path.replace(/\/[^/]*$/, '');
+function withFolders(parts: readonly ReleasePart[], written: Written): readonly string[] {
+  const { request, release } = written;
   const applied = new Set(release.parts.map(({ path }) => path));
   const hasOnlyApplied = (folder: string): boolean =>
-    project.files
+    request.project.files
       .names(folder)
       ?.every((name) => !/\.(?:ya?ml|json)$/.test(name) || applied.has(`${folder}/${name}`)) === true;
   return [...grouped(parts, ({ path }) => [folderOf(path)])].flatMap(([folder, own]) =>
-    own.length > 1 && hasOnlyApplied(folder) ? [folder] : own.map(({ path }) => path),
+    own.length + unfilledExamples(folder, written).length > 1 && hasOnlyApplied(folder)
+      ? [folder]
+      : own.map(({ path }) => path),
   );
 }
 
