@@ -27,3 +27,15 @@ test.each([
 ])('a program that kubelab cannot run, with %s', async (_, fields, outcome) => {
   expect((await tried(fields)).outcome).toBe(outcome);
 });
+
+test.each([
+  ['[/opt/shop, status]', false],
+  ['[sh, -c, "/opt/shop status || exit 1"]', false],
+  ['[/opt/shop, serve]', true],
+])('in a container that runs /opt/shop serve, the probe %s times out: %s', async (command, timesOut) => {
+  const container = `{name: shop, image: "acme/shop:1", command: [/opt/shop, serve], readinessProbe: {exec: {command: ${command}}}}`;
+  const report = await triedFiles({
+    'pod.yaml': [`apiVersion: v1\nkind: Pod\nmetadata: {name: shop}\nspec: {containers: [${container}]}`],
+  });
+  expect(JSON.stringify(report).includes('command timed out')).toBe(timesOut);
+});

@@ -111,13 +111,17 @@ function hostOf(system: System): ProgramHost {
   return system.options;
 }
 
+function isOfProbeOrHook({ system, pid, isOfSession }: Process): boolean {
+  return !isOfSession && system instanceof ContainerUnix && !system.program.some((each) => each.pid === pid);
+}
+
 function commandHostOf(system: System): CommandHost {
   invariant(system instanceof ContainerUnix, () => 'a command of a node runs outside of a container');
   return { sim: system.options.sim, client: system.client };
 }
 
 function allPrograms(): ReadonlyMap<Bytes, Program> {
-  const all = new Map([...commonPrograms(), ...ownPrograms(hostOf), ...nodeCommands(commandHostOf)]);
+  const all = new Map([...commonPrograms(), ...ownPrograms(hostOf, isOfProbeOrHook), ...nodeCommands(commandHostOf)]);
   const [ofNode, ofImage] = [all.get('etcdctl'), all.get(CLIENT_PROGRAM)] as [Program, Program];
   all.set(KUBECTL, (process) =>
     ((process.system as ContainerUnix).options.kubectl ?? (all.get('absent') as Program))(process),

@@ -39,7 +39,10 @@ export interface ProgramHost {
   readonly computed?: DescribedProgram;
 }
 
-export function ownPrograms(hostOf: (system: System) => ProgramHost): ReadonlyMap<Bytes, Program> {
+export function ownPrograms(
+  hostOf: (system: System) => ProgramHost,
+  isOfProbeOrHook: (process: Process) => boolean,
+): ReadonlyMap<Bytes, Program> {
   const programFrom = (imageOf: (host: ProgramHost) => ImageDefinition): Program =>
     function* start(process) {
       const host = hostOf(process.system);
@@ -64,7 +67,13 @@ export function ownPrograms(hostOf: (system: System) => ProgramHost): ReadonlyMa
       if (result.met?.effect === 'loopback') keepOnLoopback(process.system);
       return yield* isServer ? startServer(process, host, program) : run(process, host, program);
     };
-  const unlisted = programFrom(({ image }) => unknownProgramIn(image));
+  const placeholder = programFrom(({ image }) => unknownProgramIn(image));
+  const unlisted: Program = (process) => {
+    const host = hostOf(process.system);
+    // A probe often runs the container's own program with other arguments, such as `server healthcheck`.
+    const isClient = isOfProbeOrHook(process) && !repeatsCommand(process, host);
+    return isClient ? askServer(process, host) : placeholder(process);
+  };
   return new Map([
     [COMPUTED_PROGRAM, (process) => runComputed(process, hostOf(process.system))],
     [OWN_PROGRAM, programFrom(({ image }) => image)],
@@ -121,6 +130,10 @@ function* passStartScript(
     result = runStartScript(env, command);
   }
   return result;
+}
+
+function repeatsCommand({ argv }: Process, { config }: ProgramHost): boolean {
+  return argv.map(toText).join(' ') === [...config.command, ...config.args].join(' ');
 }
 
 /** False: the image brings the script, so nothing is known of it. */
