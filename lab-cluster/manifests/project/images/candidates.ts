@@ -62,7 +62,7 @@ export function candidatesOf(repository: Repository, builds: readonly Build[]): 
       words: nameWords(dockerfile.slice(root.length)),
       family: `${home} ${own}`,
       preference: isForDevelopment({ dockerfile }) ? 0 : isProduction ? 3 : parts.join('') === '' ? 2 : 1,
-      isOfProject: sources.length > 0 && (home === root || /^(?:app|application)$/i.test(nameOf(home))),
+      isOfProject: own === '' && sources.length > 0 && (home === root || /^(?:app|application)$/i.test(nameOf(home))),
       ports,
       bases: bases.flatMap((base) => parseImageReference(base.replace(/:[^/]*$/, ''))?.repository ?? []),
     };

@@ -57,6 +57,7 @@ test.each([
   ['D,80 web/D', 'notes,80 me/web', 'D web/D'],
   ['D,80', 'notes,80 localhost:5000/other,80', 'D? D?'],
   ['ci/D', 'them/tool', '-'],
+  ['D.api D.web,3000', 'me/api them/tool', 'D.api -'],
   ['nginx/D loki/D postgres/D', 'nginx nginx:1.999 grafana/loki hub.corp/library/postgres', '- - - -'],
   ['D', 'ngnix', '-'],
   ['web/.devcontainer/D web/D.md', 'web', '-'],
