@@ -71,6 +71,8 @@ export class ContainerWriter {
     if (!/^[!-#%-<>-~]+$/.test(name))
       return commented(undefined, `Kubernetes doesn't accept "${name}" as the name of a variable.`);
     const text = this.#addresses.renamed(written, name);
+    if (text === '' && isPassword(name, 'a value'))
+      return commented({ name, value: '' }, 'Git would commit a value that you type here, so use a Secret instead.');
     if (!isPassword(name, text) || text.search(MARKERS) >= 0) return { name, value: this.#expandable(text) };
     this.#passwords.set(validKey(name), text);
     return fromSecret(name, this.#secretName(), validKey(name));

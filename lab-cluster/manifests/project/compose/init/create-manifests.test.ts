@@ -113,6 +113,8 @@ test('a service that must complete becomes a Job', () => {
 test.each([
   ['box: {image: alpine, command: echo hi}', 'Job'],
   ['db-migrate: {image: acme/web}', 'Job'],
+  ['box: {image: acme/web, command: sh -c "report; exit 0"}', 'Job'],
+  ['flyway: {image: acme/tables}', 'Job'],
   ['box: {image: alpine, command: tail -f /dev/null}', 'Deployment'],
   ['db-migrate: {image: acme/web, restart: always}', 'Deployment'],
 ])('%s becomes a %s', (service, kind) => {
@@ -177,6 +179,24 @@ test('puts passwords into Secrets, and refers to a private one inside an address
     { PW: 'hush' },
   ]);
 });
+
+test("warns against typing a value into a password that's still empty", () => {
+  const commentsWith = (name: string): string =>
+    created(`  web: {image: acme/web, environment: {${name}: "\${${name}:-}"}}`).comments;
+  expect(commentsWith('MAIL_TOKEN')).toContain('use a Secret');
+  expect(commentsWith('MAIL_HOST')).not.toContain('use a Secret');
+});
+
+test.each(['{build: proxy}', '{image: nginx, volumes: ["./proxy/site.conf:/etc/nginx/conf.d/site.conf"]}'])(
+  "says that a pod lacks Docker's DNS server if the nginx of %s asks it",
+  (service) => {
+    const { comments } = created(`  proxy: ${service}`, {
+      'proxy/Dockerfile': 'FROM nginx:1.27\nCOPY site.conf /etc/nginx/conf.d/',
+      'proxy/site.conf': 'server {\n  resolver 127.0.0.11;\n}\n',
+    });
+    expect(comments).toContain("proxy/site.conf uses Docker's DNS server");
+  },
+);
 
 test('names each setting that has no field in a comment', () => {
   const { comments } = created(`

@@ -249,11 +249,13 @@ function runsOnce(
     return true;
   const restart = textAt(settings, 'restart') ?? '';
   const command = [...textsAt(settings, 'entrypoint'), ...textsAt(settings, 'command')].join(' ');
+  const keepsRunning = KEEPS_RUNNING.test(command || (definition?.project?.command.join(' ') ?? ''));
   const isServer = portsOf(settings).length > 0 || entryAt(settings, 'healthcheck') !== undefined;
-  if (isServer || /always|unless/.test(restart) || isOn(settings, 'tty') || KEEPS_RUNNING.test(command)) return false;
+  if (isServer || /always|unless/.test(restart) || isOn(settings, 'tty') || keepsRunning) return false;
   return (
     TASK_NAME.test(name) ||
-    TOOL_IMAGE.test(image) ||
+    [image, name].some((each) => TOOL_IMAGE.test(each)) ||
+    /\bexit 0[\s"']*$/.test(command) ||
     (command !== '' && /^(?:no|false)$/.test(restart) && !definition?.server)
   );
 }

@@ -56,7 +56,10 @@ export function workloadOf(draft: Draft, parts: WorkloadParts, conversion: Conve
   const spec = {
     restartPolicy: isJob ? 'OnFailure' : undefined,
     enableServiceLinks: mayReadLinks
-      ? commented(false, 'Otherwise, a Service called db would set DB_PORT to an address.')
+      ? commented(
+          false,
+          'Without this, Kubernetes adds variables such as DB_PORT=tcp://…, which can confuse a program.',
+        )
       : undefined,
     terminationGracePeriodSeconds: secondsAt(settings, 'stop_grace_period'),
     affinity:
@@ -75,7 +78,10 @@ export function workloadOf(draft: Draft, parts: WorkloadParts, conversion: Conve
     containers: [containerOf(draft, parts, conversion)],
     volumes: parts.volumes,
   };
-  const template = { metadata: { labels }, spec: commented(spec, ...podComments(draft)) };
+  const template = {
+    metadata: { labels },
+    spec: commented(spec, ...podComments(draft), ...resolverComments(draft, parts, conversion)),
+  };
   const header = [...privateComments(draft, conversion), ...deployComments(settings)];
   if (isJob)
     return commented(
@@ -218,6 +224,21 @@ function podComments({ settings, isJob }: Draft): readonly Comment[] {
     ...keys.map((key) => Object.hasOwn(INSTEAD, key) && `${key}: ${INSTEAD[key]}.`),
     otherKeys(settings, '', [...CONVERTED, ...Object.keys(INSTEAD)]),
   ];
+}
+
+/** An nginx that asks Docker's DNS server still starts in a pod, and fails only when a request needs a name. */
+function resolverComments(draft: Draft, { mounts }: WorkloadParts, conversion: Conversion): readonly Comment[] {
+  const { repository } = conversion;
+  const mounted = (mounts.get(draft) ?? []).flatMap(({ storage }) => ('texts' in storage ? storage.id : []));
+  return [...mounted, ...(draft.build !== undefined && draft.definition?.server ? [draft.build.context] : [])]
+    .flatMap((path) => repository.filesAt(path))
+    .filter(
+      (path) => /\.(?:conf|template)$/.test(path) && /^\s*resolver\s+127\.0\.0\.11\b/m.test(repository.text(path)),
+    )
+    .map(
+      (path) =>
+        `${conversion.shown(path)} uses Docker's DNS server 127.0.0.11, which a pod doesn't have. Use the resolver kube-dns.kube-system.svc.cluster.local, with full names such as api.default.svc.cluster.local.`,
+    );
 }
 
 /** Only variables and commands can refer to a Secret. Any other field needs its value in the manifest itself. */
