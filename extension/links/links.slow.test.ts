@@ -191,7 +191,11 @@ test('a link names the folders, charts and bases that lie beyond the first 2,000
 
 test.each([
   ['the present while a replay runs', true, '1 command.'],
-  ['the past at which the picture stands, with a warning', false, 'no files or commands.*The picture shows the past.*“To now”'],
+  [
+    'the past at which the picture stands, with a warning',
+    false,
+    'no files or commands.*The picture shows the past.*“To now”',
+  ],
 ])('a link has %s', (_, isPlaying, expected) =>
   withUser({ files }, async (user) => {
     await user.waits(2);

@@ -3,7 +3,7 @@ import { entryAt, fieldsOf, itemsAt, textAt, textsAt } from '../entries.ts';
 import { healthRequest, MAX_RANGE, portsIn, portsOf } from '../service-settings.ts';
 import { ComposeError } from '../variables.ts';
 import { type Comment, commented } from './commented-yaml.ts';
-import { type Conversion, type Draft, manifest, otherKeys, validName } from './conversion.ts';
+import { type Conversion, type PlannedService, manifest, otherKeys, validName } from './conversion.ts';
 
 export interface Port {
   readonly port: number;
@@ -20,23 +20,23 @@ const BEFORE_HOST =
 
 export class Addresses {
   /** Each name under which Compose's DNS knows a service. */
-  readonly #hosts = new Map<string, Draft>();
-  readonly #calledPorts = new Map<Draft, Set<number>>();
+  readonly #hosts = new Map<string, PlannedService>();
+  readonly #calledPorts = new Map<PlannedService, Set<number>>();
   /** The names that an image may use, where no address can be changed. */
   readonly #fixedNames = new Set<string>();
   /** The private variables whose whole value is the host of an address. */
   readonly #privateHosts = new Set<string>();
   /** Their ports must not reach a Service. */
-  readonly #privateCalls: { readonly draft: Draft; readonly port: number; readonly variable: string }[] = [];
+  readonly #privateCalls: { readonly plan: PlannedService; readonly port: number; readonly variable: string }[] = [];
   readonly #conversion: Conversion;
-  readonly #drafts: readonly Draft[];
+  readonly #plans: readonly PlannedService[];
 
-  constructor(conversion: Conversion, drafts: readonly Draft[]) {
+  constructor(conversion: Conversion, plans: readonly PlannedService[]) {
     this.#conversion = conversion;
-    this.#drafts = drafts;
-    const links = drafts.flatMap(({ settings }) => textsAt(settings, 'links').map((link) => link.split(':')));
-    for (const draft of drafts) {
-      const { settings, service } = draft;
+    this.#plans = plans;
+    const links = plans.flatMap(({ settings }) => textsAt(settings, 'links').map((link) => link.split(':')));
+    for (const plan of plans) {
+      const { settings, service } = plan;
       const aliases = [
         ...[...fieldsOf(entryAt(settings, 'networks')).values()].flatMap((network) => textsAt(network, 'aliases')),
         ...links.flatMap(([name, alias]) => (name === service.name ? (alias ?? name) : [])),
@@ -47,35 +47,39 @@ export class Addresses {
         ...textsAt(settings, 'container_name'),
         ...textsAt(settings, 'hostname').filter((name) => !name.includes('.')),
       ];
-      for (const name of [...aliases, ...others]) if (name !== 'localhost') this.#hosts.set(name, draft);
+      for (const name of [...aliases, ...others]) if (name !== 'localhost') this.#hosts.set(name, plan);
     }
-    for (const draft of drafts) this.#hosts.set(draft.service.name, draft);
-    for (const draft of drafts) this.#findCalls(draft);
+    for (const plan of plans) this.#hosts.set(plan.service.name, plan);
+    for (const plan of plans) this.#findCalls(plan);
   }
 
   /** Returns `text` with the new name of each host, and remembers the call. `variable` is the one that has the text. */
   renamed(text: string, variable = ''): string {
-    return this.#replaceHosts(text, variable, (draft, _, port) => {
-      this.#noteCall(draft, port);
-      return draft.name;
+    return this.#replaceHosts(text, variable, (plan, _, port) => {
+      this.#noteCall(plan, port);
+      return plan.name;
     });
   }
 
   /** A Service leads only to ready pods, so a readiness probe that calls its own Service would never pass. */
-  renamedInProbe(text: string, own: Draft): string {
-    return this.#replaceHosts(text, '', (draft) => (draft === own ? 'localhost' : draft.name));
+  renamedInProbe(text: string, own: PlannedService): string {
+    return this.#replaceHosts(text, '', (plan) => (plan === own ? 'localhost' : plan.name));
   }
 
   /** The same as `renamed`, except that the port of a private address must not reach a Service. */
   renamedInSecret(text: string, variable: string): string {
-    return this.#replaceHosts(text, this.#privateHosts.has(variable) ? 'HOST' : variable, (draft) => draft.name);
+    return this.#replaceHosts(text, this.#privateHosts.has(variable) ? 'HOST' : variable, (plan) => plan.name);
   }
 
-  #replaceHosts(text: string, variable: string, nameOf: (draft: Draft, host: string, port?: string) => string): string {
+  #replaceHosts(
+    text: string,
+    variable: string,
+    nameOf: (plan: PlannedService, host: string, port?: string) => string,
+  ): string {
     return text.replace(NAMES, (whole, port: string | undefined, at: number) => {
       const host = port === undefined ? whole : whole.slice(0, -port.length - 1);
-      const draft = this.#hosts.get(host);
-      if (draft === undefined) return whole;
+      const plan = this.#hosts.get(host);
+      if (plan === undefined) return whole;
       const [before, after] = [text.slice(Math.max(0, at - 40), at), text.slice(at + whole.length, at + 300)];
       const isListed =
         HOST_VARIABLE.test(variable) &&
@@ -90,18 +94,18 @@ export class Addresses {
         /^:\/\/|^(?::[^\s/@,]*)?@/.test(after) ||
         (port === undefined && before.endsWith('//') && text.includes(`upstream ${host}`));
       const isHost = isListed || hasPort || BEFORE_HOST.test(before);
-      return isHost && !isOther ? nameOf(draft, host, port) + whole.slice(host.length) : whole;
+      return isHost && !isOther ? nameOf(plan, host, port) + whole.slice(host.length) : whole;
     });
   }
 
-  #noteCall(draft: Draft | undefined, port?: string): void {
-    if (draft === undefined) return;
-    const ports = this.#calledPorts.get(draft) ?? new Set();
+  #noteCall(plan: PlannedService | undefined, port?: string): void {
+    if (plan === undefined) return;
+    const ports = this.#calledPorts.get(plan) ?? new Set();
     if (Number(port) >= 1 && Number(port) <= 65_535) ports.add(Number(port));
-    this.#calledPorts.set(draft, ports);
+    this.#calledPorts.set(plan, ports);
   }
 
-  #findCalls({ service, settings, build }: Draft): void {
+  #findCalls({ service, settings, build }: PlannedService): void {
     const { repository, compose, isPrivate } = this.#conversion;
     const { privateValues } = compose;
     const needed = [...fieldsOf(entryAt(settings, 'depends_on')).keys(), ...textsAt(settings, 'links')];
@@ -113,47 +117,47 @@ export class Addresses {
       const paired = privateValues.publicText(service.variables.get(portName)?.text ?? '');
       // The host may be private, but the port may not.
       const isPublic = (port: string): boolean => privateValues.publicText(text).includes(`:${port}`);
-      this.#replaceHosts(privateValues.revealed(text), name, (draft, host, port) => {
+      this.#replaceHosts(privateValues.revealed(text), name, (plan, host, port) => {
         for (const each of text.includes(host) ? [] : privateValues.in(text))
           if (each.value === host) this.#privateHosts.add(each.name);
         if (port !== undefined && !isPublic(port))
-          this.#privateCalls.push({ draft, port: Number(port), variable: name });
-        this.#noteCall(draft, port === undefined ? paired : (isPublic(port) && port) || undefined);
+          this.#privateCalls.push({ plan, port: Number(port), variable: name });
+        this.#noteCall(plan, port === undefined ? paired : (isPublic(port) && port) || undefined);
         return host;
       });
     }
     const built = build === undefined ? [] : repository.filesAt(build.context);
     for (const path of built.filter((each) => CONFIG_FILE.test(each) && !isPrivate(each)).slice(0, 30))
-      this.#replaceHosts(repository.text(path), '', (draft, host, port) => {
-        this.#noteCall(draft, port);
+      this.#replaceHosts(repository.text(path), '', (plan, host, port) => {
+        this.#noteCall(plan, port);
         this.#fixedNames.add(host);
         return host;
       });
   }
 
   /** Call it after all texts were renamed. Compose lets other containers reach any port, but a Service must list them. */
-  portsOf(draft: Draft): readonly Port[] {
-    const { settings, definition, build } = draft;
-    const unused = unusedPorts(draft);
+  portsOf(plan: PlannedService): readonly Port[] {
+    const { settings, definition, build } = plan;
+    const unused = unusedPorts(plan);
     const written = portsOf(settings).filter(({ port }) => !unused.includes(port));
-    const called = this.#calledPorts.get(draft);
-    const health = healthRequest({ name: draft.service.name, entry: settings })?.port;
+    const called = this.#calledPorts.get(plan);
+    const health = healthRequest({ name: plan.service.name, entry: settings })?.port;
     const named = [...(called ?? []), ...(called === undefined || health === undefined ? [] : [health])];
     // A worker often has the image of the server, and another command.
     const hasCommand = (entryAt(settings, 'command') ?? entryAt(settings, 'entrypoint')) !== undefined;
     const mayServe = called !== undefined || !hasCommand || definition?.server !== undefined;
-    const isMoved = hasCommand || [...draft.service.variables.keys()].some((name) => /PORT|ADDR|URLS/.test(name));
+    const isMoved = hasCommand || [...plan.service.variables.keys()].some((name) => /PORT|ADDR|URLS/.test(name));
     const isSure = build === undefined && !isMoved && definition?.protocol === 'tcp';
     const usual = (definition?.project ?? definition)?.ports ?? [];
-    const ofImage = mayServe && !draft.isJob && (isSure || written.length + named.length === 0) ? usual : [];
+    const ofImage = mayServe && !plan.isJob && (isSure || written.length + named.length === 0) ? usual : [];
     const all = [...written, ...[...named, ...ofImage].map((port) => ({ port, protocol: 'TCP' }))];
     return [...new Map(all.map(({ port, protocol }) => [`${port}/${protocol}`, { port, protocol }])).values()];
   }
 
-  servicesOf(draft: Draft): readonly unknown[] {
-    const ports = this.portsOf(draft);
-    const isPublished = itemsAt(draft.settings, 'ports').length > 0;
-    if (ports.length === 0 && !isPublished && (draft.isJob || !this.#calledPorts.has(draft))) return [];
+  servicesOf(plan: PlannedService): readonly unknown[] {
+    const ports = this.portsOf(plan);
+    const isPublished = itemsAt(plan.settings, 'ports').length > 0;
+    if (ports.length === 0 && !isPublished && (plan.isJob || !this.#calledPorts.has(plan))) return [];
     const items = ports.map(({ port, protocol }) => ({
       name: ports.length > 1 ? `${protocol.toLowerCase()}-${port}` : undefined,
       port,
@@ -163,30 +167,30 @@ export class Addresses {
       'None',
       'kubelab found no port, so this name leads straight to the pods, on any port. Once you know the port, list it under ports instead.',
     );
-    const spec = { selector: { app: draft.name }, clusterIP: ports.length === 0 ? headless : undefined };
-    const aliases = [...this.#hosts].flatMap(([name, each]) => (each === draft && name !== draft.name ? name : []));
+    const spec = { selector: { app: plan.name }, clusterIP: ports.length === 0 ? headless : undefined };
+    const aliases = [...this.#hosts].flatMap(([name, each]) => (each === plan && name !== plan.name ? name : []));
     const kept = aliases.filter(
       (name) =>
-        this.#fixedNames.has(name) && name === validName(name) && !this.#drafts.some((each) => each.name === name),
+        this.#fixedNames.has(name) && name === validName(name) && !this.#plans.some((each) => each.name === name),
     );
     const unlisted = this.#privateCalls
-      .filter((call) => call.draft === draft && ports.length > 0 && !ports.some(({ port }) => port === call.port))
+      .filter((call) => call.plan === plan && ports.length > 0 && !ports.some(({ port }) => port === call.port))
       .map(
         ({ variable }) => `The private variable ${variable} calls this Service on another port. Add that port here.`,
       );
     const lost = aliases.filter((name) => !kept.includes(name));
     return [
       commented(
-        manifest('v1', 'Service', draft.name, {
-          spec: { ...spec, ports: commented(items, ...portComments(draft), ...unlisted) },
+        manifest('v1', 'Service', plan.name, {
+          spec: { ...spec, ports: commented(items, ...portComments(plan), ...unlisted) },
         }),
         lost.length > 0 &&
-          `Other pods must now call it ${draft.name}, instead of ${lost.join(' or ')}. The addresses in these files have the new name, but check your code too.`,
+          `Other pods must now call it ${plan.name}, instead of ${lost.join(' or ')}. The addresses in these files have the new name, but check your code too.`,
       ),
       ...kept.map((name) =>
         commented(
           manifest('v1', 'Service', name, { spec: { ...spec, ports: items } }),
-          `Compose also knew ${draft.name} under this name.`,
+          `Compose also knew ${plan.name} under this name.`,
         ),
       ),
     ];
@@ -194,7 +198,7 @@ export class Addresses {
 }
 
 /** `expose` is only a note, and often names ports on which a well-known server doesn't listen. */
-function unusedPorts({ settings, definition, build }: Draft): readonly number[] {
+function unusedPorts({ settings, definition, build }: PlannedService): readonly number[] {
   const known = (build === undefined && definition?.protocol === 'tcp' && definition.ports) || [];
   const [exposed = [], published = []] = ['expose', 'ports'].map((key) =>
     itemsAt(settings, key)
@@ -206,8 +210,8 @@ function unusedPorts({ settings, definition, build }: Draft): readonly number[] 
     : [];
 }
 
-function portComments(draft: Draft): readonly Comment[] {
-  const { settings, name } = draft;
+function portComments(plan: PlannedService): readonly Comment[] {
+  const { settings, name } = plan;
   const ofItems = ['ports', 'expose'].flatMap((key) =>
     itemsAt(settings, key).flatMap((item) => {
       const [text, { length }] = [textAt(item) ?? textAt(item, 'target') ?? '', portsIn(item)];
@@ -233,7 +237,7 @@ function portComments(draft: Draft): readonly Comment[] {
       command: `kubectl port-forward service/${name} ${[...new Set(pairs)].slice(0, 4).join(' ')}`,
     },
     ...ofItems,
-    ...unusedPorts(draft).map(
+    ...unusedPorts(plan).map(
       (port) => `expose: this image usually doesn't listen on ${port}. If yours does, add that port.`,
     ),
   ];

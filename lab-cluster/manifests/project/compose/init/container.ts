@@ -6,7 +6,7 @@ import { healthCommand, healthRequest, isPassword, splitCommand } from '../servi
 import { ComposeError, MARKERS, type PrivateValue } from '../variables.ts';
 import type { Addresses } from './addresses.ts';
 import { commented } from './commented-yaml.ts';
-import { type Conversion, type Draft, manifest, otherKeys, SECRETS_FILE, validKey } from './conversion.ts';
+import { type Conversion, type PlannedService, manifest, otherKeys, SECRETS_FILE, validKey } from './conversion.ts';
 
 const MAX_PROBE_PERIOD = 30;
 export const ALREADY_PUBLIC =
@@ -25,21 +25,21 @@ export function secondsAt(entry: Entry | undefined, key: string): number | undef
 export class ContainerWriter {
   readonly #conversion: Conversion;
   readonly #addresses: Addresses;
-  readonly #draft: Draft;
+  readonly #plan: PlannedService;
   /** The container's variables that come from private Secrets. They stand first, because others refer to them. */
   readonly #fromSecrets = new Map<string, PrivateValue>();
   readonly #passwords = new Map<string, string>();
 
-  constructor(conversion: Conversion, addresses: Addresses, draft: Draft) {
+  constructor(conversion: Conversion, addresses: Addresses, plan: PlannedService) {
     this.#conversion = conversion;
     this.#addresses = addresses;
-    this.#draft = draft;
+    this.#plan = plan;
   }
 
   write(): Readonly<
     Record<'command' | 'args' | 'readinessProbe' | 'secret', unknown> & Record<'envFrom' | 'env', readonly unknown[]>
   > {
-    const { name, service } = this.#draft;
+    const { name, service } = this.#plan;
     const own = [...service.variables].filter(([, { envFile }]) => envFile?.state !== 'private');
     for (const [variable, { text }] of own) {
       const hidden = this.#conversion.compose.privateValues.of(text);
@@ -64,7 +64,7 @@ export class ContainerWriter {
   }
 
   #secretName(): string {
-    return this.#conversion.nameFor('Secret', `passwords of ${this.#draft.name}`, this.#draft.name);
+    return this.#conversion.nameFor('Secret', `passwords of ${this.#plan.name}`, this.#plan.name);
   }
 
   #variable(name: string, written: string): unknown {
@@ -85,7 +85,7 @@ export class ContainerWriter {
     );
     if (known !== undefined) return known[0];
     const isTaken = (name: string): boolean => {
-      const text = this.#draft.service.variables.get(name)?.text;
+      const text = this.#plan.service.variables.get(name)?.text;
       const other = this.#conversion.compose.privateValues.of(text ?? '');
       return this.#fromSecrets.has(name) || (text !== undefined && other?.file !== value.file);
     };
@@ -103,7 +103,7 @@ export class ContainerWriter {
 
   #envFrom(): readonly unknown[] {
     const { privateValues } = this.#conversion.compose;
-    return this.#draft.service.envFiles.map(({ path, state, isRequired, values }) => {
+    return this.#plan.service.envFiles.map(({ path, state, isRequired, values }) => {
       const file = this.#conversion.shown(path);
       if (state === 'public') return commented(undefined, `env_file: the variables of ${file} are listed under env.`);
       if (state === 'missing' && !isRequired)
@@ -124,7 +124,7 @@ export class ContainerWriter {
   #commands(): Readonly<Record<'command' | 'args', unknown>> {
     const { privateValues } = this.#conversion.compose;
     const [entrypoint, command] = ['entrypoint', 'command'].map((key) => {
-      const entry = entryAt(this.#draft.service.entry, key);
+      const entry = entryAt(this.#plan.service.entry, key);
       if (entry === undefined) return undefined;
       const line = textAt(entry);
       const { words, rest } = line === undefined ? { words: textsAt(entry), rest: '' } : splitCommand(line);
@@ -153,7 +153,7 @@ export class ContainerWriter {
   }
 
   #probe(): unknown {
-    const { service, settings, isJob } = this.#draft;
+    const { service, settings, isJob } = this.#plan;
     const [check, command] = [entryAt(settings, 'healthcheck'), healthCommand(service.entry)];
     if (check === undefined) return undefined;
     if (isJob)
@@ -190,7 +190,7 @@ export class ContainerWriter {
   #probeWords(command: string | readonly string[]): readonly string[] {
     const { privateValues } = this.#conversion.compose;
     const renamed = (text: string, before = ''): string =>
-      this.#addresses.renamedInProbe(`${before} ${text}`, this.#draft).slice(before.length + 1);
+      this.#addresses.renamedInProbe(`${before} ${text}`, this.#plan).slice(before.length + 1);
     const words =
       typeof command === 'string'
         ? [renamed(command)]

@@ -9,7 +9,7 @@ import type { ComposeBuild } from '../service-settings.ts';
 import type { PrivateValue } from '../variables.ts';
 
 /** A service on its way to a file. */
-export interface Draft {
+export interface PlannedService {
   readonly service: ComposeService;
   /** The name of its workload, its Service and its file. */
   readonly name: string;

@@ -22,7 +22,7 @@ import { ComposeError, PrivateValues } from '../variables.ts';
 import { Addresses } from './addresses.ts';
 import { type Comment, commented, yamlText } from './commented-yaml.ts';
 import { ContainerWriter } from './container.ts';
-import { Conversion, type Draft, manifest, otherKeys, SECRETS_FILE, validName } from './conversion.ts';
+import { Conversion, type PlannedService, manifest, otherKeys, SECRETS_FILE, validName } from './conversion.ts';
 import { type Addition, dockerIgnoreLines, linkProblem } from './docker-ignore.ts';
 import { mountsOf } from './mounts.ts';
 import { volumesOf } from './volumes.ts';
@@ -219,7 +219,7 @@ function checkForms(settings: Entry): void {
   }
 }
 
-function draftOf(service: ComposeService, conversion: Conversion): Draft {
+function planFor(service: ComposeService, conversion: Conversion): PlannedService {
   const { compose, repository } = conversion;
   const settings = withTexts(service.entry, (text) => compose.privateValues.publicText(text));
   checkForms(settings);
@@ -242,7 +242,12 @@ function draftOf(service: ComposeService, conversion: Conversion): Draft {
 
 /** Compose has no word for a task, so this looks for signs. A Deployment would restart such a container forever. */
 function runsOnce(
-  { service: { name }, settings, image, definition }: Pick<Draft, 'service' | 'settings' | 'image' | 'definition'>,
+  {
+    service: { name },
+    settings,
+    image,
+    definition,
+  }: Pick<PlannedService, 'service' | 'settings' | 'image' | 'definition'>,
   { services }: Compose,
 ): boolean {
   if (services.some(({ entry }) => textAt(entry, 'depends_on', name, 'condition') === 'service_completed_successfully'))
@@ -304,22 +309,22 @@ function convert(conversion: Conversion, profiles: readonly string[], unread: re
   const active = activeServices(compose, profiles);
   // A name that is valid already must stay with its own service.
   for (const { name } of active) if (name === validName(name)) conversion.nameFor('workload', name);
-  const drafts = active.map((service) => draftOf(service, conversion));
-  const addresses = new Addresses(conversion, drafts);
-  const mounts = new Map(drafts.map((draft) => [draft, mountsOf(draft, conversion)]));
+  const plans = active.map((service) => planFor(service, conversion));
+  const addresses = new Addresses(conversion, plans);
+  const mounts = new Map(plans.map((plan) => [plan, mountsOf(plan, conversion)]));
   // This renames all addresses, and so finds the ports that the Services need.
-  const written = drafts.map((draft) => ({
-    draft,
-    ...new ContainerWriter(conversion, addresses, draft).write(),
-    ...volumesOf(draft, mounts, conversion, addresses),
+  const written = plans.map((plan) => ({
+    plan,
+    ...new ContainerWriter(conversion, addresses, plan).write(),
+    ...volumesOf(plan, mounts, conversion, addresses),
   }));
-  const notes = [...unread, ...projectNotes(compose, drafts)];
-  const manifests = written.map(({ draft, ...parts }, index): NewFile => {
-    const workload = workloadOf(draft, { ...parts, mounts, ports: addresses.portsOf(draft) }, conversion);
-    const header = index === 0 ? [...notes, ...topComments(compose, drafts)] : [];
-    const documents = [commented(workload, ...header), ...addresses.servicesOf(draft), parts.secret, ...parts.objects];
+  const notes = [...unread, ...projectNotes(compose, plans)];
+  const manifests = written.map(({ plan, ...parts }, index): NewFile => {
+    const workload = workloadOf(plan, { ...parts, mounts, ports: addresses.portsOf(plan) }, conversion);
+    const header = index === 0 ? [...notes, ...topComments(compose, plans)] : [];
+    const documents = [commented(workload, ...header), ...addresses.servicesOf(plan), parts.secret, ...parts.objects];
     return {
-      path: `${draft.name}.yaml`,
+      path: `${plan.name}.yaml`,
       role: 'manifest',
       text: compose.privateValues.publicText(yamlText(documents)),
     };
@@ -328,30 +333,30 @@ function convert(conversion: Conversion, profiles: readonly string[], unread: re
   return {
     files: [...secrets.files, ...manifests],
     notes: [...notes, ...secrets.notes],
-    builds: drafts.flatMap(({ build }) => build ?? []),
+    builds: plans.flatMap(({ build }) => build ?? []),
   };
 }
 
-function projectNotes({ services, top, privateValues }: Compose, drafts: readonly Draft[]): readonly string[] {
-  const [first] = drafts;
+function projectNotes({ services, top, privateValues }: Compose, plans: readonly PlannedService[]): readonly string[] {
+  const [first] = plans;
   if (top.value === null && first !== undefined && !first.definition?.project?.ports.length)
     return [
       `The Dockerfile has no EXPOSE, so the port ${portsOf(first.settings)[0]?.port} is a guess. Check that your program listens there.`,
     ];
   return services
-    .filter((service) => !drafts.some((draft) => draft.service === service))
+    .filter((service) => !plans.some((plan) => plan.service === service))
     .map(
       ({ name, entry }) =>
         `The service ${name} is left out. To include it, run kubelab init with --profile ${privateValues.publicText(textsAt(entry, 'profiles')[0] ?? '')}.`,
     );
 }
 
-function topComments({ top }: Compose, drafts: readonly Draft[]): readonly Comment[] {
+function topComments({ top }: Compose, plans: readonly PlannedService[]): readonly Comment[] {
   const extensions = [...fieldsOf(top).keys()].filter((key) => key.startsWith('x-'));
-  const isExplained = drafts.some(({ settings }) => entryAt(settings, 'networks'));
+  const isExplained = plans.some(({ settings }) => entryAt(settings, 'networks'));
   const known = ['services', 'volumes', 'secrets', 'configs', 'include', 'version', 'name', ...extensions];
   const unused = ['volumes', 'secrets', 'configs'].map((key) => {
-    const used = drafts
+    const used = plans
       .flatMap(({ settings }) => fieldsOf(settings).get(key) ?? [])
       .flatMap(({ value }) => (Array.isArray(value) ? value : []));
     return otherKeys(

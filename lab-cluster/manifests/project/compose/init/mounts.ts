@@ -6,7 +6,7 @@ import { nameOf } from '../../../sources/source-of.ts';
 import { type Entry, entryAt, isOn, itemsAt, pathFrom, textAt, textsAt } from '../entries.ts';
 import { ComposeError } from '../variables.ts';
 import type { Comment } from './commented-yaml.ts';
-import { type Conversion, type Draft, otherKeys } from './conversion.ts';
+import { type Conversion, type PlannedService, otherKeys } from './conversion.ts';
 
 export interface MountedFiles {
   readonly type: 'ConfigMap' | 'Secret' | 'private';
@@ -52,8 +52,8 @@ const FILE_NAME = /[^/.]\.(?!d$)[a-z]\w{0,9}$|\/\.env$|file$/i;
 const nothing = (comment: string): Decision => ({ storage: { type: 'nothing' }, comments: [comment] });
 
 /** Of several mounts at one path, the last one counts, as in an override file. */
-export function mountsOf(draft: Draft, conversion: Conversion): readonly Mount[] {
-  const { settings } = draft;
+export function mountsOf(plan: PlannedService, conversion: Conversion): readonly Mount[] {
+  const { settings } = plan;
   const inMemory = textsAt(settings, 'tmpfs').map((text): Mount => {
     const [target = '', options] = text.split(':');
     return {
@@ -69,7 +69,7 @@ export function mountsOf(draft: Draft, conversion: Conversion): readonly Mount[]
       comments: ["shm_size: this folder counts towards the pod's memory."],
     });
   const all = [
-    ...itemsAt(settings, 'volumes').map((item) => volumeMount(item, draft, conversion)),
+    ...itemsAt(settings, 'volumes').map((item) => volumeMount(item, plan, conversion)),
     ...(['secrets', 'configs'] as const).flatMap((key) =>
       itemsAt(settings, key).map((item) => grantedFile(key, item, conversion)),
     ),
@@ -78,7 +78,7 @@ export function mountsOf(draft: Draft, conversion: Conversion): readonly Mount[]
   return [...new Map(all.map((mount) => [mount.target, mount])).values()];
 }
 
-function volumeMount(item: Entry, draft: Draft, conversion: Conversion): Mount {
+function volumeMount(item: Entry, plan: PlannedService, conversion: Conversion): Mount {
   const short = /^(?:((?:[a-z]:(?=[\\/].*:\/))?[^:]*):(?!(?:r[ow]|z)$))?([^:]+)(?::([\w,]*))?$/i.exec(
     textAt(item) ?? '',
   );
@@ -91,14 +91,14 @@ function volumeMount(item: Entry, draft: Draft, conversion: Conversion): Mount {
   const decide = (): Decision => {
     if (!target.startsWith('/')) return nothing(`volumes: ${target} isn't mounted, because it isn't an absolute path.`);
     if (type === 'tmpfs') return { storage: { type: 'memory' }, comments: [] };
-    if (type === 'bind') return boundPath({ item, source, target, isReadOnly }, draft, conversion);
+    if (type === 'bind') return boundPath({ item, source, target, isReadOnly }, plan, conversion);
     if (type !== 'volume') return nothing(`Not converted: the volume of the type ${type} at ${target}.`);
-    if (source === '' && isOn(draft.settings, 'read_only'))
+    if (source === '' && isOn(plan.settings, 'read_only'))
       return {
         storage: { type: 'scratch' },
         comments: ["This keeps the folder writable. It starts empty, without the image's files."],
       };
-    if (source === '' || (draft.build !== undefined && BUILD_OUTPUT.test(target)))
+    if (source === '' || (plan.build !== undefined && BUILD_OUTPUT.test(target)))
       return nothing(`volumes: ${target} gets no volume, because an empty one would hide the image's files there.`);
     const declared = entryAt(conversion.compose.top, 'volumes', source);
     const isExternal = isOn(declared, 'external') || entryAt(declared, 'external', 'name') !== undefined;
@@ -135,7 +135,7 @@ interface Bind {
 
 function boundPath(
   { item, source, target, isReadOnly }: Bind,
-  { build, definition, name }: Draft,
+  { build, definition, name }: PlannedService,
   conversion: Conversion,
 ): Decision {
   const { repository, folder } = conversion;

@@ -4,10 +4,10 @@ import { textAt } from '../entries.ts';
 import type { Addresses } from './addresses.ts';
 import { type Comment, commented } from './commented-yaml.ts';
 import { ALREADY_PUBLIC } from './container.ts';
-import { type Conversion, type Draft, manifest, SECRETS_FILE, validKey } from './conversion.ts';
+import { type Conversion, type PlannedService, manifest, SECRETS_FILE, validKey } from './conversion.ts';
 import type { Mount, MountedFiles } from './mounts.ts';
 
-export type AllMounts = ReadonlyMap<Draft, readonly Mount[]>;
+export type AllMounts = ReadonlyMap<PlannedService, readonly Mount[]>;
 
 export interface Volumes {
   readonly volumeMounts: readonly unknown[];
@@ -26,22 +26,21 @@ export function claimsOf(mounts: readonly Mount[] = []): readonly string[] {
 }
 
 /** The first Deployment among all workloads that share claims with this one, directly or through others. */
-export function firstSharer(draft: Draft, all: AllMounts): Draft {
-  const group = new Set([draft]);
+export function firstSharer(plan: PlannedService, all: AllMounts): PlannedService {
+  const group = new Set([plan]);
   for (const member of group)
     for (const [other, mounts] of all)
       if (claimsOf(mounts).some((id) => claimsOf(all.get(member)).includes(id))) group.add(other);
-  return [...all.keys()].find((each) => group.has(each) && !each.isJob) ?? draft;
+  return [...all.keys()].find((each) => group.has(each) && !each.isJob) ?? plan;
 }
 
-export function volumesOf(draft: Draft, all: AllMounts, conversion: Conversion, addresses: Addresses): Volumes {
+export function volumesOf(plan: PlannedService, all: AllMounts, conversion: Conversion, addresses: Addresses): Volumes {
   const volumes = new Map<string, unknown>();
   const objects: unknown[] = [];
-  const volumeMounts = (all.get(draft) ?? []).map((mount) => {
+  const volumeMounts = (all.get(plan) ?? []).map((mount) => {
     const { storage, target, comments } = mount;
     if (storage.type === 'nothing') return commented(undefined, ...comments);
-    const volumeName = (id: string, wanted: string): string =>
-      conversion.nameFor(`volume of ${draft.name}`, id, wanted);
+    const volumeName = (id: string, wanted: string): string => conversion.nameFor(`volume of ${plan.name}`, id, wanted);
     if (storage.type === 'claim') {
       const claimName = conversion.nameFor('claim', storage.id, storage.name);
       const name = volumeName(storage.id, claimName);
@@ -58,7 +57,7 @@ export function volumesOf(draft: Draft, all: AllMounts, conversion: Conversion, 
           ),
         );
       return commented(
-        { name, ...claimPlace(mount, storage.id, draft, all), readOnly: mount.isReadOnly || undefined },
+        { name, ...claimPlace(mount, storage.id, plan, all), readOnly: mount.isReadOnly || undefined },
         ...comments,
       );
     }
@@ -73,13 +72,13 @@ export function volumesOf(draft: Draft, all: AllMounts, conversion: Conversion, 
     objects.push(object);
     return commented({ name, mountPath: target, subPath: storage.isFolder ? undefined : keys[0] }, ...comments);
   });
-  return { volumeMounts, volumes: [...volumes.values()], objects, dataVariable: dataVariable(draft, all) };
+  return { volumeMounts, volumes: [...volumes.values()], objects, dataVariable: dataVariable(plan, all) };
 }
 
-function dataVariable(draft: Draft, all: AllMounts): unknown {
-  const { settings, service, definition } = draft;
+function dataVariable(plan: PlannedService, all: AllMounts): unknown {
+  const { settings, service, definition } = plan;
   const folder = `${POSTGRES_HOME}/data`;
-  const hasClaim = all.get(draft)?.some(({ target, storage }) => target === folder && storage.type === 'claim');
+  const hasClaim = all.get(plan)?.some(({ target, storage }) => target === folder && storage.type === 'claim');
   const hasUser = /^[1-9]/.test(textAt(settings, 'user') ?? '');
   if (!hasClaim || !hasUser || service.variables.has('PGDATA') || definition?.volumes?.includes(POSTGRES_HOME))
     return undefined;
@@ -90,7 +89,12 @@ function dataVariable(draft: Draft, all: AllMounts): unknown {
 }
 
 /** All users of a claim must see the same folder, so one database among them decides for all. */
-function claimPlace({ target, subPath }: Mount, id: string, { definition, service }: Draft, all: AllMounts): object {
+function claimPlace(
+  { target, subPath }: Mount,
+  id: string,
+  { definition, service }: PlannedService,
+  all: AllMounts,
+): object {
   const needsEmptyFolder = [...all].some(([user, mounts]) =>
     mounts.some(
       (each) =>

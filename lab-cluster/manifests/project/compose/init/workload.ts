@@ -6,7 +6,7 @@ import { ComposeError } from '../variables.ts';
 import type { Port } from './addresses.ts';
 import { type Comment, commented } from './commented-yaml.ts';
 import { type ContainerWriter, secondsAt } from './container.ts';
-import { type Conversion, type Draft, manifest, otherKeys } from './conversion.ts';
+import { type Conversion, type PlannedService, manifest, otherKeys } from './conversion.ts';
 import { type AllMounts, claimsOf, firstSharer, type Volumes } from './volumes.ts';
 
 export interface WorkloadParts extends ReturnType<ContainerWriter['write']>, Volumes {
@@ -42,11 +42,11 @@ const INSTEAD: Readonly<Record<string, string>> = {
   develop: "Kubernetes doesn't watch your files. Build the image again after each change",
 };
 
-export function workloadOf(draft: Draft, parts: WorkloadParts, conversion: Conversion): unknown {
-  const { name, settings, isJob, definition } = draft;
-  const hasClaims = claimsOf(parts.mounts.get(draft)).length > 0;
+export function workloadOf(plan: PlannedService, parts: WorkloadParts, conversion: Conversion): unknown {
+  const { name, settings, isJob, definition } = plan;
+  const hasClaims = claimsOf(parts.mounts.get(plan)).length > 0;
   const labels = { app: name };
-  const sharer = firstSharer(draft, parts.mounts);
+  const sharer = firstSharer(plan, parts.mounts);
   const beside = { labelSelector: { matchLabels: { app: sharer.name } }, topologyKey: 'kubernetes.io/hostname' };
   const mayReadLinks =
     definition?.server === undefined || JSON.stringify([parts.command, parts.args]).includes('_PORT');
@@ -63,7 +63,7 @@ export function workloadOf(draft: Draft, parts: WorkloadParts, conversion: Conve
       : undefined,
     terminationGracePeriodSeconds: secondsAt(settings, 'stop_grace_period'),
     affinity:
-      sharer === draft
+      sharer === plan
         ? undefined
         : commented(
             { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [beside] } },
@@ -75,14 +75,14 @@ export function workloadOf(draft: Draft, parts: WorkloadParts, conversion: Conve
         isUserUnknown &&
         "A new disk belongs to root. If this image runs as another user, set securityContext.fsGroup to that user's group.",
     ),
-    containers: [containerOf(draft, parts, conversion)],
+    containers: [containerOf(plan, parts, conversion)],
     volumes: parts.volumes,
   };
   const template = {
     metadata: { labels },
-    spec: commented(spec, ...podComments(draft), ...resolverComments(draft, parts, conversion)),
+    spec: commented(spec, ...podComments(plan), ...resolverComments(plan, parts, conversion)),
   };
-  const header = [...privateComments(draft, conversion), ...deployComments(settings)];
+  const header = [...privateComments(plan, conversion), ...deployComments(settings)];
   if (isJob)
     return commented(
       manifest('batch/v1', 'Job', name, { spec: { template } }),
@@ -101,8 +101,8 @@ export function workloadOf(draft: Draft, parts: WorkloadParts, conversion: Conve
   );
 }
 
-function containerOf(draft: Draft, parts: WorkloadParts, conversion: Conversion): object {
-  const { name, settings, image, build } = draft;
+function containerOf(plan: PlannedService, parts: WorkloadParts, conversion: Conversion): object {
+  const { name, settings, image, build } = plan;
   const [uid, gid] = userOf(settings);
   const user = textAt(settings, 'user');
   const flag = (key: string): true | undefined => isOn(settings, key) || undefined;
@@ -110,7 +110,7 @@ function containerOf(draft: Draft, parts: WorkloadParts, conversion: Conversion)
     textsAt(settings, key).map((each) => each.toUpperCase().replace(/^CAP_/, ''));
   return {
     name,
-    image: commented(image, ...buildComments(draft, conversion)),
+    image: commented(image, ...buildComments(plan, conversion)),
     imagePullPolicy: build && 'IfNotPresent',
     workingDir: textAt(settings, 'working_dir'),
     command: parts.command,
@@ -149,7 +149,7 @@ function userOf(settings: Entry): readonly (number | undefined)[] {
   return parts.map((part) => (/^\d{1,9}$/.test(part) ? Number(part) : undefined));
 }
 
-function buildComments({ build, image, settings }: Draft, conversion: Conversion): readonly Comment[] {
+function buildComments({ build, image, settings }: PlannedService, conversion: Conversion): readonly Comment[] {
   if (build === undefined) return [];
   const { context, dockerfile, target, args } = build;
   const written = textAt(settings, 'build', 'context') ?? '';
@@ -207,7 +207,7 @@ function deployComments(settings: Entry): readonly Comment[] {
   ];
 }
 
-function podComments({ settings, isJob }: Draft): readonly Comment[] {
+function podComments({ settings, isJob }: PlannedService): readonly Comment[] {
   const needed = [...fieldsOf(entryAt(settings, 'depends_on')).keys()];
   const restart = textAt(settings, 'restart');
   const keys = [...fieldsOf(settings).keys()];
@@ -227,10 +227,10 @@ function podComments({ settings, isJob }: Draft): readonly Comment[] {
 }
 
 /** An nginx that asks Docker's DNS server still starts in a pod, and fails only when a request needs a name. */
-function resolverComments(draft: Draft, { mounts }: WorkloadParts, conversion: Conversion): readonly Comment[] {
+function resolverComments(plan: PlannedService, { mounts }: WorkloadParts, conversion: Conversion): readonly Comment[] {
   const { repository } = conversion;
-  const mounted = (mounts.get(draft) ?? []).flatMap(({ storage }) => ('texts' in storage ? storage.id : []));
-  return [...mounted, ...(draft.build !== undefined && draft.definition?.server ? [draft.build.context] : [])]
+  const mounted = (mounts.get(plan) ?? []).flatMap(({ storage }) => ('texts' in storage ? storage.id : []));
+  return [...mounted, ...(plan.build !== undefined && plan.definition?.server ? [plan.build.context] : [])]
     .flatMap((path) => repository.filesAt(path))
     .filter(
       (path) => /\.(?:conf|template)$/.test(path) && /^\s*resolver\s+127\.0\.0\.11\b/m.test(repository.text(path)),
@@ -242,7 +242,7 @@ function resolverComments(draft: Draft, { mounts }: WorkloadParts, conversion: C
 }
 
 /** Only variables and commands can refer to a Secret. Any other field needs its value in the manifest itself. */
-function privateComments({ service }: Draft, conversion: Conversion): readonly Comment[] {
+function privateComments({ service }: PlannedService, conversion: Conversion): readonly Comment[] {
   const { privateValues } = conversion.compose;
   return [...fieldsOf(service.entry)].flatMap(([key, entry]) => {
     if (/^(?:environment|command|entrypoint)$/.test(key) || Object.hasOwn(INSTEAD, key)) return [];
