@@ -76,6 +76,13 @@ test('the line under the cursor is explained without a cluster, and its partner 
     expect(explainedLine(user)).toBeUndefined();
   }));
 
+test('another version of the same objects gives no partners', () =>
+  withUser({ files: { 'shop.yaml': shop, 'old.yaml': shop }, hasCluster: false }, async (user) => {
+    await opensBeside(user);
+    await user.clicksAt('app: web # of the Service');
+    expect(explainedLine(user)?.field?.partners.map(({ file }) => file)).toEqual(['shop.yaml']);
+  }));
+
 test('an edit ends the explanation, and a line with an error has its problem instead', () =>
   withUser({ ...options, hasCluster: false }, async (user) => {
     await opensBeside(user);

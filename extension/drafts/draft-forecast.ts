@@ -2,7 +2,7 @@
 // forecasts from its caller, so it's pure.
 import type { Forecast, TextForecast } from '../../lab-cluster/index.ts';
 import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
-import { upperFirst } from '../../lab-cluster/base/text/phrases.ts';
+import { listed, upperFirst } from '../../lab-cluster/base/text/phrases.ts';
 import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { DraftForecast, DraftObject, DraftRow } from '../../lab-cluster/pictures/draft/draft-types.ts';
 import { isEdit } from '../editor/lenses/forecast-row.ts';
@@ -28,6 +28,7 @@ export interface ComparedDraft {
 }
 
 const MAX_ROWS = 12;
+const MAX_NAMED_FILES = 3;
 
 export async function compareDraft(
   { documents = [], preview, hasPlaceholders }: PreviewAnswer,
@@ -51,11 +52,15 @@ export async function compareDraft(
   if (whole === undefined && differing.length > 0) return undefined;
   const objects = withPlannedNamespaces(whole?.objects.filter(differs) ?? []);
   const rows = differing.flatMap(({ document, forecast }) => rowsOf(document, forecast, differing.length > 1));
+  const files = [...new Set(differing.map(({ document }) => document.file))];
+  const words = forecastWords(objects, preview.title);
+  const origin = preview.files.length > 1 && files.length > 0 && `This comes from ${listed(files, MAX_NAMED_FILES)}.`;
   return {
     hasEdits,
-    files: [...new Set(differing.map(({ document }) => document.file))],
+    files,
     forecast: {
-      ...forecastWords(objects, preview.title),
+      ...words,
+      caveat: [origin, words.caveat].filter(Boolean).join(' ') || undefined,
       objects: objects.flatMap((each) => draftObjects(each, preview.diagram)),
       rows: rows.slice(0, MAX_ROWS),
     },

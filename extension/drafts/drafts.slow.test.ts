@@ -121,3 +121,20 @@ test('without a cluster, a draft has the visible file and its related files, and
     }
   });
 });
+
+test('a file that the user has not opened may add an object, but never changes one', () => {
+  const files = {
+    'web.yaml': deploymentText('web', 2, 'nginx', '          envFrom: [{ configMapRef: { name: paint } }]\n'),
+    'paint.yaml': configMapText('paint'),
+    'service.yaml': service,
+  };
+  return withUser({ files }, async (user) => {
+    await user.runs('applyFile', user.uri('web.yaml'));
+    await user.answers('5').runs('scale', 'object::deployments/default/web');
+    await user.opens('service.yaml');
+    const { forecast, files: drawn } = (await draftOf(user)) ?? {};
+    expect(drawn).toEqual(['paint.yaml', 'service.yaml']);
+    expect(forecast?.objects.map(({ isNew }) => isNew)).toEqual([true, true]);
+    expect(forecast?.caveat).toBe('This comes from paint.yaml and service.yaml.');
+  });
+});

@@ -4,6 +4,7 @@ import { loadFields } from '../../lab-cluster/manifests/fields/load-fields.ts';
 import type { FileRole } from '../../lab-cluster/manifests/validation/file-role.ts';
 import { finished, type ManifestReader } from '../../lab-cluster/manifests/validation/manifest-reader.ts';
 import type { ManifestFile } from '../../lab-cluster/manifests/validation/warnings/written-document.ts';
+import { definesOneOf, objectsIn } from './other-versions.ts';
 import type { WorkspaceWarnings } from './workspace-warnings.ts';
 
 export class ExplainedTexts {
@@ -25,9 +26,10 @@ export class ExplainedTexts {
     if (last?.file === file && last.text === text && last.workspace === state?.warnings) return last.explained;
     const known = state?.files.get(file);
     const files = new Map([[file, known?.text === text ? known : this.#read(file, text)]]);
+    const isOtherVersion = definesOneOf(objectsIn(files.get(file)), state?.settings.namespace ?? 'default');
     for (const other of known === undefined ? [] : (state?.warnings.appliedWith(file) ?? [])) {
       const content = state?.files.get(other);
-      if (other !== file && content !== undefined) files.set(other, content);
+      if (other !== file && content !== undefined && !isOtherVersion(content)) files.set(other, content);
     }
     const explained = new (loadFields().ExplainedFiles)(files);
     this.#last = { file, text, workspace: state?.warnings, explained };

@@ -33,8 +33,11 @@ export class FileNotes implements vscode.Disposable {
     if (this.#files.size > 0) this.#update();
   }
 
-  toggle(uri: vscode.Uri): void {
-    this.set(uri, !this.#files.has(String(uri)));
+  /** Returns whether this file now has its notes. */
+  toggle(uri: vscode.Uri): boolean {
+    const isOn = !this.#files.has(String(uri));
+    this.set(uri, isOn);
+    return isOn;
   }
 
   set(uri: vscode.Uri, isOn: boolean): void {

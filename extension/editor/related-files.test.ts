@@ -61,8 +61,8 @@ test.each([
   expect(partsOf('web', { web, service })).toEqual(['service', 'web']);
 });
 
-test('takes the first sample without the other samples', () => {
+test.each(['first-app.yaml', 'my-app.yaml'])('takes the sample %s without the other samples', (sample) => {
   const names = readdirSync('walkthroughs/samples').filter((name) => name.endsWith('.yaml'));
   const files = Object.fromEntries(names.map((name) => [name, readFileSync(`walkthroughs/samples/${name}`, 'utf8')]));
-  expect(partsOf('first-app.yaml', files)).toEqual(['first-app.yaml']);
+  expect(partsOf(sample, files)).toEqual([sample]);
 });

@@ -53,7 +53,9 @@ export function relatedFiles(
 
 /** Callers, and workloads that only share a ConfigMap or a label, are other applications. */
 function addedBy(link: Link, isTaken: (object: KubeObject) => boolean): readonly KubeObject[] {
-  const meant = link.state === 'broken' ? link.mistake.other : undefined;
+  const other = link.state === 'broken' ? link.mistake.other : undefined;
+  // A file in another namespace that only resembles ours is another application.
+  const meant = isTaken(link.from) || other?.metadata.namespace === link.from.metadata.namespace ? other : undefined;
   const targets = meant === undefined ? link.targets : [...link.targets, meant];
   const isMet = targets.some(isTaken);
   if (isTaken(link.from)) return isMet && ['selects', 'governs'].includes(link.role) ? [] : targets;

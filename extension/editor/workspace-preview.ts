@@ -15,6 +15,7 @@ import { commonFolderOf, folderOf, foldersAbove } from '../../lab-cluster/manife
 import { KUSTOMIZATION, Kustomizations } from '../../lab-cluster/manifests/validation/warnings/kustomizations.ts';
 import type { ManifestFile, PlacedDocument } from '../../lab-cluster/manifests/validation/warnings/written-document.ts';
 import type { DraftDocument, DraftFiles, PreviewAnswer, PreviewManifests } from './manifest-protocol.ts';
+import { definesOneOf, objectsIn } from './other-versions.ts';
 import { manifestsToApply } from './preview-manifests.ts';
 import { relatedFiles } from './related-files.ts';
 import type { WorkspaceState } from './workspace-warnings.ts';
@@ -108,10 +109,16 @@ export class WorkspacePreview {
     return typeof files === 'string' ? files : { ...files, title: collected.title, leftOut: collected.leftOut };
   }
 
-  #looseFiles({ anchors, extent }: DraftFiles, state: WorkspaceState): readonly string[] {
+  /** The user hasn't opened a related file, so it may only add objects. It never changes one that exists. */
+  #looseFiles({ anchors, extent, namespace }: DraftFiles, state: WorkspaceState): readonly string[] {
     const [anchor = ''] = anchors;
     if (extent === 'application') return looseFiles(anchor, state.warnings);
-    return [...[...this.#related.files].sort(), ...anchors.toReversed()];
+    const { files, settings } = state;
+    const related = [...this.#related.files].sort();
+    const known =
+      related.length === 0 ? [] : [...settings.objects, ...anchors.flatMap((each) => objectsIn(files.get(each)))];
+    const isKnown = definesOneOf(known, namespace);
+    return [...related.filter((file) => !isKnown(files.get(file))), ...anchors.toReversed()];
   }
 
   #collect(chosen: DraftFiles, state: WorkspaceState): Collected {

@@ -10,6 +10,7 @@ import type { Columns } from './editor-columns.ts';
 import { fromLeftToRight, type Grid, inGroup, readGrid, setGrid, workbench } from './editor-groups.ts';
 import type { GuidingPage, Layout, Scene } from './layout.ts';
 import { hasMaximisedGroup, maximise, unmaximise, usualGrid } from './maximised-group.ts';
+import { NotesRoom } from './notes-room.ts';
 import {
   closeSurplusTabs,
   type IsLeftover,
@@ -59,6 +60,7 @@ const SAVED_KEY = 'kubelab.layoutBeforeLesson';
 export class EditorLayout implements Layout {
   readonly #services: Services;
   readonly #pictureRoom: PictureRoom;
+  readonly #notesRoom: NotesRoom;
   readonly #subscription: vscode.Disposable;
   /** Two changes at the same time would both plan with the same old tabs. */
   #changing: Promise<unknown> = Promise.resolve();
@@ -79,6 +81,7 @@ export class EditorLayout implements Layout {
   constructor(services: Services) {
     this.#services = services;
     this.#pictureRoom = new PictureRoom(services);
+    this.#notesRoom = new NotesRoom(services.extension.workspaceState);
     this.#subscription = vscode.Disposable.from(
       vscode.window.tabGroups.onDidChangeTabGroups(() => void this.#keepWidths()),
       vscode.window.tabGroups.onDidChangeTabGroups(() => this.#unfoldAtFocus()),
@@ -204,6 +207,12 @@ export class EditorLayout implements Layout {
       await unmaximise(this.#state);
       // During a scene, the bars stay closed until it ends.
       if (this.#saved === undefined && (await reopenBars(this.#state))) await workbench('focusActiveEditorGroup');
+    });
+  }
+
+  widenFiles(isWide: boolean): Promise<void> {
+    return this.#inTurn(async () => {
+      if (this.#saved === undefined) await (isWide ? this.#notesRoom.widen() : this.#notesRoom.release());
     });
   }
 

@@ -37,7 +37,7 @@ const TERMINAL_PX = { folded: 74, low: 110 };
 /** A whole row of CodeLenses fits into `wanted`. */
 const SAMPLE_PX = { least: 340, wanted: 480 };
 /** `file` has room for the longest note of the sample, and `picture` is the least that remains beside it. */
-const WIDE_SAMPLE_PX = { file: 1100, picture: 420, guideHeight: 240 };
+export const WIDE_FILE_PX = { file: 1100, picture: 420, guideHeight: 240 };
 /** A milestone's editor fits 64 characters of VS Code's default font, and the picture gets what is left. */
 const MILESTONE_PX = { editor: 630, picture: 300 };
 /** The terminal of an exam gets about 110 columns before the page grows or a side bar stays. */
@@ -145,13 +145,18 @@ function lessonColumns(
   return [page, { size: restPx, groups: [{ size: heightPx - terminalPx, ...beside }, { size: terminalPx }] }];
 }
 
+export function wideFileColumns(widthPx: number): readonly [file: GridPart, picture: GridPart] {
+  const picturePx = Math.round(Math.max(WIDE_FILE_PX.picture, widthPx - WIDE_FILE_PX.file));
+  return [{ size: Math.max(SAMPLE_PX.least, widthPx - picturePx) }, { size: picturePx }];
+}
+
 /** In a narrow window, and for a wide file, the guide stands above the file. */
 function tourColumns({ isFileWide }: Contents, { widthPx, heightPx }: Area): readonly GridPart[] {
   if (isFileWide === true) {
-    const picturePx = Math.round(Math.max(WIDE_SAMPLE_PX.picture, widthPx - WIDE_SAMPLE_PX.file));
-    const guidePx = Math.round(Math.min(WIDE_SAMPLE_PX.guideHeight, heightPx / 2));
+    const [file, picture] = wideFileColumns(widthPx);
+    const guidePx = Math.round(Math.min(WIDE_FILE_PX.guideHeight, heightPx / 2));
     const stack = [{ size: guidePx }, { size: heightPx - guidePx }];
-    return [{ size: Math.max(SAMPLE_PX.least, widthPx - picturePx), groups: stack }, { size: picturePx }];
+    return [{ ...file, groups: stack }, picture];
   }
   if (widthPx < TWO_COLUMNS_PX + SAMPLE_PX.least)
     return [{ size: 0.45, groups: [{ size: 0.5 }, { size: 0.5 }] }, { size: 0.55 }];

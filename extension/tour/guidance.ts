@@ -101,7 +101,7 @@ function read({ operations }: TourFacts): Guidance {
   return {
     text: [
       'The picture lights up what the line is about, and the card below it says which part of Kubernetes acts on it. Try a few more lines.',
-      'In your own files, **Explain This File** at the top of the editor turns the notes on.',
+      'In your own files, the speech bubble at the top of the editor turns the notes on. It’s called **Explain This File**.',
     ],
     isDone: true,
   };

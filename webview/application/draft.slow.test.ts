@@ -68,13 +68,42 @@ test('a typed mistake gets a dashed cross and its fix, and no card moves or turn
   expect([answer(), texts('.clock-chip')]).toEqual(['All 3 workloads are ready.', ['Now']]);
 });
 
-test('a keystroke takes the card from a selection, and a newer action takes it from the draft', async () => {
+test('a keystroke takes the card from a selection, and a newer action takes it only from new objects', async () => {
   const view = await open(shopScene(shop));
   await click(card('deployments/shop/web'));
   await types(view, editOf('db'));
   expect(answer()).toBe('Apply will change db.');
   await view.lab({ newest: 99_999 });
-  expect([answer(), texts('.clock-chip')]).toEqual(['All 3 workloads are ready.', ['Now + your edits']]);
+  expect([answer(), texts('.clock-chip')]).toEqual(['Apply will change db.', ['Now + your edits']]);
+  const edit = editOf('db');
+  await types(view, { ...edit, forecast: edit.forecast && { ...edit.forecast, objects: [{ key: DB, isNew: true }] } });
+  await view.lab({ newest: 100_000 });
+  expect(answer()).toBe('All 3 workloads are ready.');
+});
+
+test('an error in the file takes the place of the forecast of its last valid version', async () => {
+  const view = await open(shopScene(shop));
+  const notice = 'db.yaml, line 9 has an error, so the picture shows the last valid version.';
+  await types(view, { ...editOf('bd'), hasError: true, notice });
+  expect([answer(), texts('.main-button')]).toEqual([notice, []]);
+});
+
+test('the cursor on an edited line keeps its mistake, or says that it is not applied', async () => {
+  const view = await open(shopScene(shop));
+  const field = { kind: 'Service', name: 'db', path: ['spec'], card: 'It selects.', actors: [], partners: [] };
+  const line = {
+    uri: 'file:///db.yaml',
+    file: 'db.yaml',
+    number: 9,
+    object: DB,
+    field: { ...field, part: 'labels' },
+  } as const;
+  await types(view, editOf('bd'));
+  await view.receive({ type: 'explainLine', line });
+  expect([answer(), texts('.main-button')]).toEqual([expect.stringMatching(/^After Apply/), ['Change to db']]);
+  await types(view, editOf('db'));
+  await view.receive({ type: 'explainLine', line });
+  expect([answer(), texts('.main-button')]).toEqual(['It selects. You haven’t applied this line yet.', ['Apply']]);
 });
 
 test('the card claims nothing about files that are too large to check', async () => {

@@ -60,6 +60,12 @@ export function draftSubjectOf(view: ViewState): DraftSubject | undefined {
   if (subject.kind === 'draft') return subject;
   if (subject.kind === 'line' || !showsDraft(view)) return undefined;
   if (!hasCluster(view)) return wholeDraft;
-  const isUntouched = !lab?.newest && view.picture.construction === undefined && noticesOf(view).length === 0;
-  return subject.kind === 'cluster-now' && isUntouched ? wholeDraft : undefined;
+  if (subject.kind !== 'cluster-now' || view.picture.construction !== undefined || noticesOf(view).length > 0)
+    return undefined;
+  const changesObject = draft.forecast?.objects.some(({ isNew }) => !isNew) === true;
+  return !lab?.newest || (changesObject && isCalm(view)) ? wholeDraft : undefined;
+}
+
+function isCalm({ picture: { problems = [], pods } }: ViewState): boolean {
+  return problems.length === 0 && [...pods.values()].every(({ ready, terminating }) => ready && !terminating);
 }

@@ -14,7 +14,9 @@ export function followingDraft(before: ViewState, state: ViewState, news: DraftN
   if (news === undefined) return state;
   // Opening a file takes the card from nothing that the user has chosen, and typing also from a selection.
   const isPlain = state.levels.length === 0 && ['cluster-now', 'draft'].includes(state.subject.kind);
-  if (!(news.isTyped ? isAtRest(state) : isPlain)) return state;
+  // A replay shows the past, where an edit couldn't be seen.
+  const isReplay = state.levels.length === 0 && sceneOf(state.subject).kind === 'step';
+  if (!(news.isTyped ? isAtRest(state) || isReplay : isPlain)) return state;
   const known = new Set(plannedProblems(before).map(({ key }) => key));
   const added = plannedProblems(state).findIndex(({ key }) => !known.has(key));
   const current = state.subject.kind === 'draft' ? state.subject.problem : 0;

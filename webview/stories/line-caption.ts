@@ -33,14 +33,26 @@ export interface ShownLine {
   readonly replay?: { readonly root: SpanId; readonly step: number };
 }
 
-export function lineCaption({ line, replay }: ShownLine, view: ViewData): Caption {
+/** `edit` is given if the line differs from the cluster. */
+export function lineCaption(
+  { line, replay }: ShownLine,
+  view: ViewData,
+  edit?: { readonly apply: Offer | undefined },
+): Caption {
   const { field } = line;
+  const state = edit === undefined ? presentState(view, line.object) : ' You haven’t applied this line yet.';
+  const watch: Offer | undefined = replay && {
+    label: 'Watch It Happen',
+    tooltip: 'Open this step of the replay',
+    do: 'showStep',
+    ...replay,
+  };
   const caption: Caption = {
     ...plainCaption,
     icon: 'text',
-    text: field === undefined ? '' : markedText([...withStrongName(field), presentState(view, line.object)]),
+    text: field === undefined ? '' : markedText([...withStrongName(field), state]),
     evidence: { cells: field === undefined ? [] : [...partnerCells(line, field), ...actorCells(view, line, field)] },
-    offer: replay && { label: 'Watch It Happen', tooltip: 'Open this step of the replay', do: 'showStep', ...replay },
+    offer: edit === undefined ? watch : edit.apply,
   };
   const problem = line.problem ?? liveProblem(view, line);
   if (problem === undefined) return caption;

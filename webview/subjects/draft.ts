@@ -6,6 +6,7 @@ import type { Draft, DraftRow } from '../../lab-cluster/pictures/draft/draft-typ
 import { assumptionsPart, filePart, problemsPart } from '../application/detail-parts.ts';
 import { assumedPart } from '../explanation/assumed-part.ts';
 import { type Part, section } from '../explanation/inspector-parts.ts';
+import type { CursorLine } from '../line-protocol.ts';
 import type { DraftAction } from '../protocol.ts';
 import { valueCells } from '../store/application-caption.ts';
 import { cardOf } from '../store/application.ts';
@@ -38,6 +39,9 @@ export const draft = defineScene<DraftSubject>({
     const { card, problems, index, problem } = partsOf(subject, view);
     const shown = view.draft;
     if (shown === undefined) return { ...plainCaption, icon: 'file', text: '' };
+    // The forecast and the problems are those of an earlier text.
+    if (shown.hasError && card === undefined)
+      return { ...plainCaption, icon: 'file', tone: 'waiting', text: shown.notice ?? '' };
     const links = offersOf(shown, view);
     if (problem !== undefined && (card !== undefined || shown.forecast?.outcome !== 'rejected'))
       return { ...mistakeCaption(problem, shown, links), problem: { index, of: problems.length } };
@@ -73,6 +77,25 @@ export function partsOf({ problem: wanted, selected }: DraftSubject, view: ViewD
   const isOwn = (problem: Problem) => problem.object === selected || problem.card === selected;
   const index = card === undefined ? Math.min(wanted, problems.length - 1) : problems.findIndex(isOwn);
   return { card, problems, index, problem: problems[index] };
+}
+
+/** The mistake that a line of a file has, as the draft's own card would show it. */
+export function mistakeAt(line: CursorLine, view: ViewData): Caption | undefined {
+  const shown = view.draft;
+  const problem = plannedProblems(view).find(
+    ({ place, object }) => isAt(place, line) || (line.problem !== undefined && object === line.object),
+  );
+  return shown && problem && !shown.hasError ? mistakeCaption(problem, shown, []) : undefined;
+}
+
+/** Undefined unless the user has edited this line of an existing object since its Apply. */
+export function editAt(line: CursorLine, view: ViewData): { readonly apply: Offer | undefined } | undefined {
+  const shown = view.draft;
+  return shown?.forecast?.rows.some(({ place }) => isAt(place, line)) ? { apply: offersOf(shown, view)[0] } : undefined;
+}
+
+function isAt(place: DraftRow['place'], { file, number }: CursorLine): boolean {
+  return place?.line === number && `/${place.file}`.endsWith(`/${file}`);
 }
 
 function offer(label: string, action: DraftAction, more: Pick<Offer, 'icon' | 'tooltip'> = {}): Offer {

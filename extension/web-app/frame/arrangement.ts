@@ -42,6 +42,8 @@ function createLayout({ terminals }: CourseServices, places: Places): Layout {
     maximiseHome: () => Promise.resolve(),
     releaseHome: () => Promise.resolve(),
     widenHome: () => Promise.resolve(),
+    // The playground's editor is wide already.
+    widenFiles: () => Promise.resolve(),
     enlargePicture: (isLarge) => places.enlargePicture(isLarge),
     uncoverFiles: () => places.uncoverFiles(),
     foldTerminal: (isFolded) => places.foldTerminal(isFolded),

@@ -77,6 +77,15 @@ test('a selector knows the label in another file, the components that act on it,
   });
 });
 
+test.each([
+  [SERVICE.replace('8080', '80'), '      targetPort: 80'],
+  [SERVICE.replace(/8080\n.*/, '80'), '    - port: 80'],
+])('a container port must match the targetPort, and the port only if there is none (%#)', (service, expected) => {
+  const text = `${DEPLOYMENT}---\n${service}`;
+  const { partners = [] } = explained(text).fieldAt(FILE, text.indexOf('containerPort')) ?? {};
+  expect(partners.map(({ line }) => text.split('\n')[line - 1])).toEqual([expected]);
+});
+
 test('a selector that matches nothing has no partner', () => {
   const text = `${DEPLOYMENT}---\n${SERVICE.replace('app: web', 'app: wbe')}`;
   expect(explained(text).fieldAt(FILE, text.indexOf('app: wbe'))?.partners).toEqual([]);

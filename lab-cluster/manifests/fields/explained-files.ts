@@ -134,7 +134,10 @@ export class ExplainedFiles {
   }
 
   #partnersAt(object: KubeObject, path: FieldPath): readonly Partner[] {
-    this.#pairs ??= createPairs(createApplication({ objects: this.#origins.keys(), scope: 'files' }));
+    this.#pairs ??= createPairs(
+      createApplication({ objects: this.#origins.keys(), scope: 'files' }),
+      (owner, at) => valueAt(this.#origins.get(owner)?.written.manifest, at) !== undefined,
+    );
     const partners = new Map<WrittenField, Partner>();
     for (const end of this.#pairs(object, path)) {
       const origin = this.#origins.get(end.object);

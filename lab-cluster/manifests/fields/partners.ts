@@ -17,8 +17,14 @@ export interface End {
 
 type Pair = readonly [End, End];
 
+/** The objects have their defaults, so only the file knows. */
+type IsWritten = (object: KubeObject, path: FieldPath) => boolean;
+
 /** Returns the other ends for a field. */
-export function createPairs(application: Application): (object: KubeObject, path: FieldPath) => readonly End[] {
+export function createPairs(
+  application: Application,
+  isWritten: IsWritten,
+): (object: KubeObject, path: FieldPath) => readonly End[] {
   const ends = new Map<KubeObject, Map<string, End[]>>();
   const add = ({ object, path }: End, other: End): void => {
     const ofObject = ends.get(object) ?? new Map<string, End[]>();
@@ -28,22 +34,24 @@ export function createPairs(application: Application): (object: KubeObject, path
     known.push(other);
   };
   for (const object of application.around.objects)
-    for (const [one, other] of [...ownPairs(object), ...application.linksOf(object).flatMap(linkPairs)]) {
+    for (const [one, other] of [
+      ...ownPairs(object),
+      ...application.linksOf(object).flatMap((link) => linkPairs(link, isWritten)),
+    ]) {
       add(one, other);
       add(other, one);
     }
   return (object, path) => ends.get(object)?.get(keyOfPath(path)) ?? [];
 }
 
-function linkPairs(link: Link): readonly Pair[] {
+function linkPairs(link: Link, isWritten: IsWritten): readonly Pair[] {
   const { from, path, part } = link;
   const field = path.at(-1);
   return link.targets.flatMap((target): readonly Pair[] => {
     if (field === 'targetPort') {
-      const port = containerPorts(target, part);
-      return [path, [...path.slice(0, -1), 'port']].flatMap((own) =>
-        pairs({ object: from, path: own, role: 'port' }, port),
-      );
+      // Without a targetPort, the Service's own port counts as one.
+      const own = isWritten(from, path) ? path : [...path.slice(0, -1), 'port'];
+      return pairs({ object: from, path: own, role: 'port' }, containerPorts(target, part));
     }
     if (link.wants.kind === 'Pod') return labelPairs(from, path, target);
     const name: End = { object: target, path: ['metadata', 'name'], role: 'name' };

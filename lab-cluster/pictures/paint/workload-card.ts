@@ -362,7 +362,7 @@ function podNotes(
   { state, note, isRemoved }: PodTile,
   { status, podCount }: WorkloadFacts,
 ): readonly (readonly Run[])[] {
-  if (isRemoved) return ['to be removed', 'to go'].map((text) => [{ text, ink: 'link' }]);
+  if (isRemoved) return ['to be removed', 'will go'].map((text) => [{ text, ink: 'link' }]);
   if (state === 'ready' || state === 'planned') return note === '' ? [] : [muted(note), muted(note.replace(/,.*/, ''))];
   const reason = note === status && podCount === 1 ? '' : note;
   return stateWords(state, reason).map((text) => [{ text, ink: stateInk(state) }]);
