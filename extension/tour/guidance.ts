@@ -58,7 +58,7 @@ export function guidanceOf(step: StepId, facts: TourFacts): Guidance {
 const FIRST: Guidance = {
   text: [
     '**first-app.yaml** is a manifest. It asks Kubernetes for three web servers behind one address.',
-    'Send it to the simulated cluster. In your own files, click **Apply** above the text.',
+    'The picture is dashed until you send it to the simulated cluster. In your own files, click **Apply** above the text.',
   ],
   operation: 'apply',
 };

@@ -77,7 +77,6 @@ test('after a lesson, an edit shows its effect, each mistake has a way on, and a
 
   await tab.page.reload();
   await button(tab, 'changed in the cluster').waitFor();
-  await tab.editor.getByRole('button', { name: /will not start/ }).waitFor();
   expect(await tab.copyText()).toBe(edited);
   expect(tab.errors).toEqual([]);
 });

@@ -65,7 +65,7 @@ async function takeTour(page: Page, shoot: () => Promise<void>): Promise<void> {
     await click(button);
     await inSight(codeLens(page, 'not in the cluster').first());
     await untilLayout(page, TOUR);
-    await inSight((await clusterView(page)).locator('.no-application').getByRole('button', { name: 'Apply File' }));
+    await inSight((await clusterView(page)).locator('kl-card').getByRole('button', { name: 'Apply', exact: true }));
   });
   await test.step('a second Get Started leaves every tab where it is', async () => {
     await runCommand(page, 'Get Started');

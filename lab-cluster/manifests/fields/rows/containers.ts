@@ -170,7 +170,7 @@ const startRows = [
 
 const portRows = below('ports[]', [
   row('containerPort', ['endpointslice-controller'], 'ports', (f) => [
-    `Declare that the program listens on port ${f.text}. This line doesn’t open the port.`,
+    `Declare the program’s port, ${f.text}. This doesn’t open it.`,
     `This says that ${f.container} listens on port ${f.text}. The program chooses its own port, so make sure that the two match.`,
   ]),
   row('name', ['endpointslice-controller'], 'ports', (f) => {

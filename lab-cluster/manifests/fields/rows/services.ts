@@ -81,7 +81,7 @@ const type = byValue((f) => ({
     `Clients outside the cluster can reach ${f.owner} through a port that is open on every node.`,
   ],
   LoadBalancer: [
-    'Also ask for a load balancer, so that clients outside can connect.',
+    'Also ask for a load balancer, for clients outside.',
     `${f.owner} asks for a load balancer with an address of its own. A cloud, or an add-on such as MetalLB, must provide it.`,
   ],
   ExternalName: [
