@@ -234,7 +234,8 @@ async function offers(page: Page, label: string, shoot: () => Promise<unknown>):
   const frame = await guide(page);
   const button = frame.locator('button.main').filter({ hasText: label });
   await inSight(button);
-  await inSight(frame.locator('li').last());
+  // Above the wide file with its notes, the guide has room for only one step.
+  if (await frame.evaluate(() => innerHeight > innerWidth)) await inSight(frame.locator('li').last());
   await inSight(page.locator('.tab.active').filter({ hasText: 'first-app.yaml' }));
   await inSight(
     page
