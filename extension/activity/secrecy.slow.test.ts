@@ -12,6 +12,7 @@ import { hides } from '../test/stand-in/secrets.ts';
 import type { User } from '../test/stand-in/user.ts';
 
 const EXPLAINING = [
+  'createFromCompose',
   'explainFile',
   'lookInside',
   'previewApplication',

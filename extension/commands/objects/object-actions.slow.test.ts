@@ -56,7 +56,7 @@ test('a row offers to stop traffic or a load only while it runs', () =>
     expect(await busyAfter('addLoad', 'horizontalpodautoscalers')).toEqual(['deployments']);
   }));
 
-test('the button of a faulty field offers its fix and applies it, and an edited Service keeps Open', () => {
+test('the button of a faulty field offers its fix and applies it, and an edited Service keeps Open in its menu', () => {
   const service =
     'apiVersion: v1\nkind: Service\nmetadata:\n  name: web\nspec:\n  ports: [{ port: 80 }]\n  selector:\n    app: wbe\n';
   return withUser({ files: { 'web.yaml': together(deploymentText('web', 1), service) } }, async (user) => {
@@ -72,7 +72,8 @@ test('the button of a faulty field offers its fix and applies it, and an edited 
     await user.replaces('{ port: 80 }', '{ port: 81 }');
     await user.waits(2);
     const row = [...lensRowsOf(user).values()].at(-1);
-    expect(row?.map(({ command }) => command)).toEqual(
+    const [, actions] = (row?.at(-1)?.arguments ?? []) as [string, { readonly command: string }[]];
+    expect(actions.map(({ command }) => command)).toEqual(
       expect.arrayContaining(['kubelab.diffDocument', 'kubelab.openApp']),
     );
   });
