@@ -1,20 +1,9 @@
 // Tests the draft of the user's edits in Chromium: from the first screen of the playground to Apply on the card.
 import { expect } from '@playwright/test';
 import { showTab } from '../test/drive/cluster-page.ts';
-import type { PageTab } from '../test/web-app/driver.ts';
 import { button } from '../test/web-app/file-steps.ts';
 import { test } from '../test/web-app/page-tests.ts';
-import { audit, chooseTheme } from '../test/web-app/window.ts';
-
-/** Runs axe. With KUBELAB_SCREENSHOTS=yes, it also saves the state in each theme. */
-async function check(tab: PageTab, name: string): Promise<void> {
-  await audit(tab, name);
-  if (process.env['KUBELAB_SCREENSHOTS'] === undefined) return;
-  for (const theme of ['dark', 'hc', 'hclight', 'light'] as const) {
-    await chooseTheme(tab, theme);
-    await tab.page.screenshot({ path: `out/screenshots/draft/${name}-${theme}.png` });
-  }
-}
+import { auditState } from '../test/web-app/window.ts';
 
 test('the playground opens on its draft, an edit is drawn over the cluster, and the card applies it', async ({
   openPage,
@@ -28,7 +17,7 @@ test('the playground opens on its draft, an edit is drawn over the cluster, and 
   const chip = cluster.locator('.clock-chip');
   await card('Apply will create Deployment web').waitFor();
   await expect(web).toHaveAttribute('aria-label', /not applied yet/);
-  await check(tab, 'new');
+  await auditState(tab, 'draft/new');
   const sample = await tab.copyText();
   await apply.click();
   await button(tab, '3/3 ready').waitFor();
@@ -43,11 +32,11 @@ test('the playground opens on its draft, an edit is drawn over the cluster, and 
   await expect(chip).toHaveText('Now + your edits');
   await expect(web).toContainText('nginx:1.27 → 1.28');
   expect(await web.boundingBox()).toEqual(box);
-  await check(tab, 'edited');
+  await auditState(tab, 'draft/edited');
 
   await tab.replaceText(sample.replace('replicas: 3', 'replicas: 2').replace(/app: web(?![^]*app: web)/, 'app: wbe'));
   await card('After Apply, Service web will have no endpoints').waitFor();
-  await check(tab, 'broken');
+  await auditState(tab, 'draft/broken');
   await cluster.locator('.main-button', { hasText: 'Fix line' }).click();
   await card('Apply will remove 1 pod from web.').waitFor();
 

@@ -65,6 +65,16 @@ export async function chooseTheme({ page }: PageTab, name: keyof typeof THEMES):
     await expect(frame.contentFrame().locator('body')).toHaveAttribute('data-vscode-theme-kind', kind);
 }
 
+/** Runs axe. With KUBELAB_SCREENSHOTS=yes, it does so in each theme, and saves a picture. */
+export async function auditState(tab: PageTab, name: string): Promise<void> {
+  if (process.env['KUBELAB_SCREENSHOTS'] === undefined) return audit(tab, name);
+  for (const theme of ['dark', 'hc', 'hclight', 'light'] as const) {
+    await chooseTheme(tab, theme);
+    await audit(tab, `${name}, ${theme}`);
+    await tab.page.screenshot({ path: `out/screenshots/${name}-${theme}.png` });
+  }
+}
+
 /** Checks the page with axe, and each frame that the user can reach. A finding fails the test at its end. */
 export async function audit({ page }: PageTab, state: string): Promise<void> {
   const elements = await page.locator('body:not(:has(dialog[open])) iframe:visible').elementHandles();

@@ -1,20 +1,8 @@
 // Tests how the lines of a manifest and the picture lead to each other, in Chromium.
 import { expect } from '@playwright/test';
-import { axeFindings } from '../../test/drive/lesson.ts';
-import type { PageTab } from '../../test/web-app/driver.ts';
 import { ready } from '../../test/web-app/file-steps.ts';
 import { test } from '../../test/web-app/page-tests.ts';
-
-async function expectAccessible({ page, cluster }: PageTab, name: string): Promise<void> {
-  const view = await (await cluster.owner().elementHandle())?.contentFrame();
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme });
-    await view?.waitForFunction((scheme) => document.body.classList.contains(`vscode-${scheme}`), colorScheme);
-    for (const frame of [page.mainFrame(), view]) expect.soft(frame && (await axeFindings(frame))).toEqual([]);
-    if (process.env['KUBELAB_SCREENSHOTS'] !== undefined)
-      await page.screenshot({ path: `out/screenshots/lines/${name}-${colorScheme}.png` });
-  }
-}
+import { auditState } from '../../test/web-app/window.ts';
 
 test('the card explains the line under the cursor, and leads to the replay that marks it', async ({ openPage }) => {
   const tab = await ready(openPage('#/playground', { viewport: { width: 1366, height: 768 } }));
@@ -31,21 +19,28 @@ test('the card explains the line under the cursor, and leads to the replay that 
   await expect(tab.editor).toBeFocused();
   await expect(tab.cluster.locator('[data-part="lit"] rect')).not.toHaveCount(0);
   await card.getByRole('button', { name: 'Watch It Happen' }).waitFor();
-  await expectAccessible(tab, 'line');
+  await auditState(tab, 'lines/line');
 
   await card.getByRole('link', { name: 'EndpointSlice controller' }).press('Enter');
   await expect(tab.cluster.getByRole('tab', { name: 'Architecture' })).toHaveAttribute('aria-selected', 'true');
 
+  // CodeMirror undoes a scroll to the top if it gets the focus in the same frame.
+  await line('replicas: 3').hover();
   await line('replicas: 3').click();
   await expect(card).toContainText('keeps 3 pods running');
   await card.getByRole('button', { name: 'Watch It Happen' }).click();
   await tab.editor.getByText('The Deployment controller acts on these lines.').waitFor();
   await card.getByRole('link', { name: /^line\s7$/ }).waitFor();
-  await expectAccessible(tab, 'replay');
+  await auditState(tab, 'lines/replay');
 
   // A replay that the user has opened stays.
   await line('image:').click();
   await card.getByRole('button', { name: 'Explain' }).press('ArrowRight');
   await tab.editor.getByText('The ReplicaSet controller acts on these lines.').waitFor();
+
+  await tab.cluster.getByRole('button', { name: 'To now' }).press('Enter');
+  await tab.page.getByRole('button', { name: 'Explain This File' }).press('Enter');
+  await tab.editor.getByText('Keep 3 pods running.').waitFor();
+  await auditState(tab, 'lines/notes');
   expect(tab.errors).toEqual([]);
 });
