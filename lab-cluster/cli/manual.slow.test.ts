@@ -16,7 +16,7 @@ import { parseArguments } from './arguments.ts';
 import { runCommand } from './run-command.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
-const REAL = /^kubelab (?:run|try|test|check|draw|serve|grade|lesson|page|envtest|etcd)(?: |$)/;
+const REAL = /^kubelab (?:init|run|try|test|check|draw|serve|grade|lesson|page|envtest|etcd)(?: |$)/;
 
 const filesIn = (folder: string): readonly string[] =>
   readdirSync(path.join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map(

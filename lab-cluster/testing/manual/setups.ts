@@ -50,6 +50,7 @@ export const NOT_RUN: readonly { readonly begins: string; readonly reason: strin
 ];
 
 const APP = 'lab-cluster/testing/testdata/plain-app.yaml';
+const COMPOSE_PROJECT = 'lab-cluster/testing/manual/testdata/compose';
 const PRODUCTION_APP = 'walkthroughs/samples/production-app.yaml';
 const server = (name: string, type = 'LoadBalancer'): string =>
   `kubectl create deployment ${name} --image=nginx:1.27\nkubectl expose deployment ${name} --port=80 --type=${type}`;
@@ -64,8 +65,14 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   // With all scenarios, `kubelab test` starts threads, which need the built command.
   'README.md': {
     files: { 'shop/app.yaml': PRODUCTION_APP },
+    copies: { site: COMPOSE_PROJECT },
     committed: { 'shop/app.yaml': PRODUCTION_APP },
-    instead: { 'try .': 'try shop', 'try --from': 'try shop --from', 'test .': 'test shop --only rollout' },
+    instead: {
+      init: 'init site',
+      'try .': 'try shop',
+      'try --from': 'try shop --from',
+      'test .': 'test shop --only rollout',
+    },
   },
   // The terminal of this test cannot replace its cluster, so `minikube start` finds its own.
   'minikube-and-kind.md': {
@@ -80,6 +87,7 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   'autoscaling.md': { options: { kubernetes: '1.37' } },
   'command.md': { files: { 'app.yaml': APP } },
   'check.md': { files: { 'app.yaml': APP, 'deploy/app.yaml': APP } },
+  'compose.md': { copies: { '.': COMPOSE_PROJECT } },
   'kubeadm.md': { options: { preset: 'bare' } },
   'try.md': {
     copies: {

@@ -1,0 +1,4 @@
+services:
+  site:
+    image: nginx:1.27
+    ports: ["8080:80"]
