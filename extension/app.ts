@@ -72,7 +72,7 @@ export interface App {
   /** The notes of Explain This File. */
   readonly notes: {
     restore(): void;
-    toggle(uri: vscode.Uri): void;
+    toggle(uri: vscode.Uri): boolean;
     set(uri: vscode.Uri, isOn: boolean): void;
     dispose(): void;
   };
