@@ -149,7 +149,9 @@ test('shows differences read-only, and edits objects of the cluster', async ({ o
   await openText(tab, 'paint.yaml', paint('red'));
   await tab.apply();
   await tab.replaceText(paint('blue'));
-  await button(tab, 'Diff').click();
+  await button(tab, 'What if?').waitFor();
+  await button(tab, 'More…').click();
+  await answer(tab, 'Diff');
   expect(await tab.editor.locator('del').innerText()).toBe('  colour: red');
   await tab.editor.pressSequentially('typed');
   expect(await tab.editor.locator('.added-line').allTextContents()).toEqual(['  colour: blue']);
