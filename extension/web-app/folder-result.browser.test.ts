@@ -28,9 +28,9 @@ test('Apply Folder ends on a mistake whose fix leads to the known route, and the
   await card('Your request got through to a pod of kiosk, on port 3000.').getByText('kiosk.yaml:18').waitFor();
   await press('Back');
   await tab.editor.press('ControlOrMeta+z');
-  await card('Your files have changed').waitFor();
+  await tab.cluster.locator('kl-card').getByText('will have no endpoints').waitFor();
   expect(await tab.editorText()).toContain('kisok');
-  await press('Apply again');
+  await runCommand(tab, 'Apply Folder');
   await card('Service kiosk has no endpoints').waitFor();
   await tab.type('sleep 5; echo is-$?');
   await tab.untilTerminalShows('is-0');
