@@ -123,3 +123,8 @@ export function exported(): Exports {
   if (extension === undefined) throw new Error('the extension is not installed');
   return extension.exports;
 }
+
+/** Serves the cluster, and returns the path of its kubeconfig. */
+export async function serve(): Promise<string> {
+  return (await exported().app.kubectl.start()).kubeconfig;
+}

@@ -1,7 +1,7 @@
 // Tests the commands of a real kubectl that upgrade their connection. They depend on the TLS of the editor's own Node.
 import assert from 'node:assert/strict';
-import { until } from './editor.ts';
-import { hasKubectl, kubectl, serve } from './served.ts';
+import { until, serve } from './editor.ts';
+import { hasKubectl, kubectl } from './served.ts';
 import type { SuiteTest } from './suite-test.ts';
 
 export const realStreams: SuiteTest = {

@@ -3,7 +3,6 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import * as https from 'node:https';
 import { parse } from 'yaml';
-import { exported } from './editor.ts';
 
 interface Kubeconfig {
   readonly clusters: readonly {
@@ -63,11 +62,6 @@ export function watch(kubeconfig: string, path: string): Watching {
       .on('error', reject);
   });
   return { text: () => text, ended };
-}
-
-/** Serves the cluster, and returns the path of its kubeconfig. */
-export async function serve(): Promise<string> {
-  return (await exported().app.kubectl.start()).kubeconfig;
 }
 
 /** Whether kubectl is installed on this computer. */

@@ -4,10 +4,10 @@ import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, sta
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { exported, until } from './editor.ts';
+import { exported, until, serve } from './editor.ts';
 import { realStreams } from './real-streams.ts';
 import type { SuiteTest } from './suite-test.ts';
-import { type Answer, ask, configMaps, hasKubectl, kubectl, serve, watch } from './served.ts';
+import { type Answer, ask, configMaps, hasKubectl, kubectl, watch } from './served.ts';
 
 const isWindows = process.platform === 'win32';
 const isThere = <T>(value: T | undefined): boolean => value !== undefined;
