@@ -48,7 +48,7 @@ test('a broken Service is a problem in the view, the tree, the CodeLens and the 
   await takeScreenshots(vscode, '25-broken-link');
   await typeOver(page, 'crat', 'app: cart');
   await page.keyboard.press('Control+s');
-  await codeLens(page, /Apply:\sselects\s1\spod/).waitFor();
+  await answer.getByText('It then selects 1 pod.').waitFor();
   await apply(/≈\s[\d.]+:80/);
   await listed.first().waitFor({ state: 'hidden' });
   await treeRow(page, /1 problem/)
