@@ -111,9 +111,11 @@ function rowsOf({ file, text, firstLine }: DraftDocument, forecast: TextForecast
       );
       const change = to === undefined ? 'changed' : [from ?? [], to].flat().join(' → ');
       const line = forecast.lines[first + index]?.[0];
+      const key = isKey ? `${path[name]}: ` : '';
+      const owner = isOneOfMany ? ` in ${subject}` : '';
       return {
         title: upperFirst(String(path[isKey ? name - 1 : name] ?? 'object')),
-        text: `${isKey ? `${path[name]}: ` : ''}${change}${isOneOfMany ? ` in ${subject}` : ''}`,
+        text: `${key}${change}${owner}`,
         place: line === undefined ? undefined : { file, line: firstLine + line },
       };
     });

@@ -215,7 +215,8 @@ function grantedFile(key: 'secrets' | 'configs', item: Entry, conversion: Conver
   if (declared === undefined)
     throw new ComposeError(item.place, `${name} must be declared under ${key} at the top of the file`);
   const written = textAt(item, 'target') ?? name;
-  const target = written.startsWith('/') ? written : `${key === 'secrets' ? '/run/secrets' : ''}/${written}`;
+  const usualFolder = key === 'secrets' ? '/run/secrets' : '';
+  const target = written.startsWith('/') ? written : `${usualFolder}/${written}`;
   const comments = [
     otherKeys(item, key, ['source', 'target']),
     otherKeys(declared, `${key}.${name}`, ['file', 'content', 'environment', 'external']),

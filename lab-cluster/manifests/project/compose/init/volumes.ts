@@ -151,7 +151,9 @@ function filesVolume(
     return { ...result, comments: [`The content of ${source} stays out of Git. It goes into ${SECRETS_FILE}.`] };
   }
   if (values.length === 0 || values.includes(undefined)) {
-    const command = `kubectl create ${kind === 'Secret' ? 'secret generic' : 'configmap'} ${name} --from-file=${isFolder ? 'FOLDER' : `${keys[0]}=FILE`}`;
+    const resource = kind === 'Secret' ? 'secret generic' : 'configmap';
+    const origin = isFolder ? 'FOLDER' : `${keys[0]}=FILE`;
+    const command = `kubectl create ${resource} ${name} --from-file=${origin}`;
     return {
       ...result,
       comments: [
