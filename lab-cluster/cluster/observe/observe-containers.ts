@@ -3,6 +3,7 @@
 import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import type { StartProblem } from '../../components/node/images/conditions/condition-types.ts';
 import { loggedBetween } from '../../components/node/runtime/container-output.ts';
+import { lastLinesOf } from '../../components/node/runtime/log-chunks.ts';
 import { type ContainerRecord, containerTable, doingAt } from '../../components/node/runtime/container-table.ts';
 import { portsForServices } from '../../components/node/runtime/service-targets.ts';
 import { rulesFor } from '../../components/operators/operator-definition.ts';
@@ -17,6 +18,7 @@ import type { PlaceholderPorts, Unsimulated } from '../../unix/unsimulated.ts';
 import { findInPod } from '../../components/node/pod-records.ts';
 import type { RunRecord } from '../../components/node/runtime/run-types.ts';
 
+const MAX_READ_LINES = 2_000;
 /** An error is often followed by a usage text or a stack trace. */
 const LAST_LINES = 30;
 /** Older lines of a running program are no news. */
@@ -187,5 +189,5 @@ function printed(
   untilUs: Micros,
 ): readonly string[] {
   const lines = loggedBetween(containerTable(machine), record, { name: pod.metadata.name, calendar }, fromUs, untilUs);
-  return lines.flatMap(({ text }) => (text.trim() === '' ? [] : [text.trim()]));
+  return lastLinesOf(lines, MAX_READ_LINES).flatMap(({ text }) => (text.trim() === '' ? [] : [text.trim()]));
 }

@@ -4,9 +4,9 @@ import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import type { Micros } from '../../base/sim/sim.ts';
-import type { LogLine } from '../../components/node/runtime/container-log.ts';
 import { loggedBetween, type PrintingPod } from '../../components/node/runtime/container-output.ts';
 import { containerTable } from '../../components/node/runtime/container-table.ts';
+import { lastLinesOf, type LogChunk, type LogLine } from '../../components/node/runtime/log-chunks.ts';
 import { bareId, restoredLog, restoreLog } from '../../components/node/runtime/restored-logs.ts';
 import type { StoreObserver } from '../observe/observe-store.ts';
 import type { Machines } from '../wiring/machines.ts';
@@ -78,12 +78,13 @@ function newestLines(node: Machine, id: string, pod: PrintingPod, nowUs: Micros)
   const table = containerTable(node);
   const record = table.containers.get(id);
   const restored = restoredLog(node, id) ?? [];
-  if (record === undefined) return restored;
+  if (record === undefined) return lastLinesOf(restored, MAX_LINES);
   const endUs = record.state === 'exited' ? record.finishedAtUs : nowUs;
   for (let windowUs = FIRST_WINDOW_US; ; windowUs *= 8) {
-    const lines = loggedBetween(table, record, pod, endUs - windowUs, nowUs);
-    if (lines.length >= MAX_LINES) return lines;
-    if (endUs - windowUs < record.startedAtUs) return [...restored, ...lines];
+    const logged = loggedBetween(table, record, pod, endUs - windowUs, nowUs);
+    const isWhole = endUs - windowUs < record.startedAtUs;
+    const lines = lastLinesOf(isWhole ? [...restored, ...logged] : logged, MAX_LINES);
+    if (isWhole || lines.length === MAX_LINES) return lines;
   }
 }
 
@@ -91,21 +92,21 @@ function newestLines(node: Machine, id: string, pod: PrintingPod, nowUs: Micros)
 function tailOf(lines: readonly LogLine[], maxCharacters: number): readonly SavedLine[] {
   const tail: SavedLine[] = [];
   let left = maxCharacters;
-  for (const { atUs, text, isPartial } of lines.slice(-MAX_LINES).reverse()) {
+  for (const { atUs, text, isPartial } of lines.toReversed()) {
     if (text.length > left && tail.length > 0) break;
     const kept = text.slice(0, left);
-    tail.push(isPartial === true ? [atUs, kept, true] : [atUs, kept]);
+    tail.push(isPartial ? [atUs, kept, true] : [atUs, kept]);
     left -= kept.length;
   }
   return tail.reverse();
 }
 
-function linesIn(text: string): readonly LogLine[] {
+function linesIn(text: string): readonly LogChunk[] {
   const isLine = (line: unknown): line is SavedLine =>
     Array.isArray(line) && Number.isSafeInteger(line[0]) && typeof line[1] === 'string';
   try {
     const saved = (JSON.parse(text) as unknown[]).filter(isLine);
-    return saved.map(([atUs, line, isPartial]) => ({ atUs, text: line, isPartial: isPartial === true }));
+    return saved.map(([atUs, line, isPartial]) => ({ atUs, text: isPartial === true ? line : `${line}\n` }));
   } catch {
     return [];
   }

@@ -12,6 +12,7 @@ import {
 import type { MountRequest } from '../../unix/system/mount-table.ts';
 import { journalEntries, journalLine } from './journal.ts';
 import { loggedBetween } from './runtime/container-output.ts';
+import { joinLog } from './runtime/log-chunks.ts';
 import { type ContainerRecord, containersOf, containerTable } from './runtime/container-table.ts';
 import type { CriSandbox } from './runtime/cri.ts';
 
@@ -105,12 +106,11 @@ function logText(
 ): string {
   const stream = container.definition.component === undefined ? 'stdout' : 'stderr';
   const lines = loggedBetween(containerTable(machine), container, { name: config.podName, calendar }, 0, nowUs);
-  return toBytes(
-    lines
-      .map(
-        ({ atUs, text, isPartial }) =>
-          `${calendar.microTimestamp(atUs)} ${stream} ${isPartial === true ? 'P' : 'F'} ${text}\n`,
-      )
-      .join(''),
-  );
+  const entries = lines.map(({ atUs, text }) => {
+    const start = `${calendar.microTimestamp(atUs)} ${stream}`;
+    const end = text.lastIndexOf('\n') + 1;
+    const partial = end < text.length ? `${start} P ${text.slice(end)}\n` : '';
+    return joinLog([{ atUs, text: text.slice(0, end) }], () => `${start} F `) + partial;
+  });
+  return toBytes(entries.join(''));
 }

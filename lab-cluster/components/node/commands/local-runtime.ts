@@ -3,6 +3,7 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import type { Process } from '../../../unix/program.ts';
 import { loggedBetween } from '../runtime/container-output.ts';
+import { joinLog } from '../runtime/log-chunks.ts';
 import type { ContainerRecord } from '../runtime/container-table.ts';
 import type { CriReply } from '../runtime/cri.ts';
 import { localAddress, localContainers, type LocalRequest } from '../runtime/local-containers.ts';
@@ -69,7 +70,7 @@ export function* printLog(
     fromUs,
     nowUs,
   );
-  yield* process.print(toBytes(lines.map(({ text, isPartial }) => (isPartial === true ? text : `${text}\n`)).join('')));
+  yield* process.print(toBytes(joinLog(lines)));
   return nowUs;
 }
 

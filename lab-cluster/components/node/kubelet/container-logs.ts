@@ -4,9 +4,9 @@ import type { KubeletLogAnswer, KubeletLogRequest, LogQuery } from '../../../api
 import type { ContainerStatus } from '../../../api/core/pod/types.ts';
 import type { Calendar } from '../../../base/sim/calendar.ts';
 import type { Context, Exchange, Micros, Timer } from '../../../base/sim/sim.ts';
-import type { LogLine } from '../runtime/container-log.ts';
 import { loggedBetween } from '../runtime/container-output.ts';
 import { type ContainerRecord, containerTable } from '../runtime/container-table.ts';
+import { joinLog, type LogChunk, tailOf } from '../runtime/log-chunks.ts';
 import { bareId, restoredLog } from '../runtime/restored-logs.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
 
@@ -95,7 +95,7 @@ function lastReadableUs({ sim }: Kubelet, follows: boolean): Micros {
 /** A container from before a reload has only restored lines, and one that continues its run has both. */
 interface Log {
   readonly record: ContainerRecord | undefined;
-  readonly restored: readonly LogLine[] | undefined;
+  readonly restored: readonly LogChunk[] | undefined;
 }
 
 function logText(
@@ -112,13 +112,13 @@ function logText(
       ? []
       : loggedBetween(containerTable(sim.machine), record, { name: pod, calendar }, fromUs, untilUs);
   const lines = [...restored.filter(({ atUs }) => atUs > fromUs), ...logged];
-  const kept = query.tailLines === undefined ? lines : lines.slice(Math.max(0, lines.length - query.tailLines));
+  const kept = query.tailLines === undefined ? lines : tailOf(lines, query.tailLines);
   return textOf(kept, calendar, query).slice(0, query.limitBytes);
 }
 
-function textOf(lines: readonly LogLine[], calendar: Calendar, { timestamps }: LogQuery): string {
-  const stamp = (atUs: Micros): string => (timestamps ? `${calendar.microTimestamp(atUs).slice(0, -1)}000Z ` : '');
-  return lines.map(({ atUs, text, isPartial }) => `${stamp(atUs)}${text}${isPartial === true ? '' : '\n'}`).join('');
+function textOf(lines: readonly LogChunk[], calendar: Calendar, { timestamps }: LogQuery): string {
+  const stamp = (atUs: Micros): string => `${calendar.microTimestamp(atUs).slice(0, -1)}000Z `;
+  return joinLog(lines, timestamps ? stamp : undefined);
 }
 
 interface FollowState {

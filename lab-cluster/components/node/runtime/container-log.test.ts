@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { ContainerLog } from './container-log.ts';
 
-const lines = Array.from({ length: 6500 }, (_, index) => ({ atUs: index + 1, text: `"\xff\0${index}` }));
+const lines = Array.from({ length: 6500 }, (_, index) => ({ atUs: index + 1, text: `"\xff\0${index}\n` }));
 
 function longLog(): ContainerLog {
   const log = new ContainerLog();
-  for (const { atUs, text } of lines) log.write(0, `${text}\n`, atUs);
+  for (const { atUs, text } of lines) log.write(0, text, atUs);
   return log;
 }
 

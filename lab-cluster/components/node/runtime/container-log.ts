@@ -6,19 +6,7 @@ import { toBytes, toText } from '../../../unix/bytes.ts';
 import { loadPrograms } from '../../../unix/load-programs.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 import type { Unsimulated } from '../../../unix/unsimulated.ts';
-
-export interface LogLine {
-  readonly atUs: Micros;
-  readonly text: string;
-  /** The process ended, or has not printed more, without a line end. */
-  readonly isPartial?: boolean;
-}
-
-/** What was printed at one instant: complete lines with their ends, or the part of a line. */
-interface Chunk {
-  readonly atUs: Micros;
-  text: Bytes;
-}
+import type { LogChunk } from './log-chunks.ts';
 
 /** Older chunks, compressed. A server under steady traffic logs for days before its log is full. */
 interface Block {
@@ -40,7 +28,7 @@ export class ContainerLog {
   /** Like the lines, these facts outlast the processes. */
   readonly unsimulated: Unsimulated[] = [];
   #blocks: Block[] = [];
-  #chunks: Chunk[] = [];
+  #chunks: LogChunk[] = [];
   #bytes = 0;
   /** Lines without an end, for standard output and standard error. */
   readonly #unfinished: [Bytes, Bytes] = ['', ''];
@@ -64,19 +52,10 @@ export class ContainerLog {
     }
   }
 
-  /** The lines logged after `fromUs`, until `toUs` inclusive. */
-  between(
-    fromUs: Micros,
-    toUs: Micros,
-  ): readonly { readonly atUs: Micros; readonly text: Bytes; readonly isPartial?: boolean }[] {
+  /** The bytes logged after `fromUs`, until `toUs` inclusive. */
+  between(fromUs: Micros, toUs: Micros): readonly LogChunk[] {
     const older = this.#blocks.filter(({ firstUs, lastUs }) => lastUs > fromUs && firstUs <= toUs).flatMap(unpack);
-    return older.concat(this.#chunks).flatMap(({ atUs, text }) => {
-      if (atUs <= fromUs || atUs > toUs) return [];
-      const lines = text.split('\n');
-      const rest = lines.pop() ?? '';
-      const complete = lines.map((line) => ({ atUs, text: line }));
-      return rest === '' ? complete : [...complete, { atUs, text: rest, isPartial: true }];
-    });
+    return older.concat(this.#chunks).filter(({ atUs }) => atUs > fromUs && atUs <= toUs);
   }
 
   /** A start for `between` that gives at least the last 2,000 lines until `toUs`, without unpacking the whole log. */
@@ -91,19 +70,18 @@ export class ContainerLog {
       this.#bytes = 0;
     }
     this.#bytes += text.length;
-    const last = this.#chunks.at(-1);
-    if (last?.atUs === atUs) last.text += text;
-    else this.#chunks.push({ atUs, text });
+    const earlier = this.#chunks.at(-1)?.atUs === atUs ? this.#chunks.pop() : undefined;
+    this.#chunks.push({ atUs, text: (earlier?.text ?? '') + text });
     if (this.#chunks.length === 2 * CHUNKS_PER_BLOCK) this.#blocks.push(pack(this.#chunks.splice(0, CHUNKS_PER_BLOCK)));
   }
 }
 
-function pack(chunks: readonly Chunk[]): Block {
+function pack(chunks: readonly LogChunk[]): Block {
   const parts = loadPrograms().deflate(toBytes(JSON.stringify(chunks)));
   return { firstUs: chunks[0]?.atUs ?? 0, lastUs: chunks.at(-1)?.atUs ?? 0, packed: [...parts].join('') };
 }
 
-function unpack({ packed }: Block): Chunk[] {
+function unpack({ packed }: Block): LogChunk[] {
   const parts = loadPrograms().inflate(packed, 0);
-  return JSON.parse(toText([...parts].join(''))) as Chunk[];
+  return JSON.parse(toText([...parts].join(''))) as LogChunk[];
 }

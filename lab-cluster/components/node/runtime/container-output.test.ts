@@ -21,7 +21,7 @@ test('nginx prints its start messages', () => {
     START_US - 1,
     START_US + 1_000_000,
   );
-  expect(lines.at(-1)?.text).toBe('2026/01/01 00:00:05 [notice] 1#1: start worker process 30');
+  expect(lines.at(-1)?.text).toBe('2026/01/01 00:00:05 [notice] 1#1: start worker process 30\n');
 });
 
 test('a described program prints its last lines when it obeys a stop, and none when it is killed', () => {
@@ -40,8 +40,8 @@ test('a described program prints its last lines when it obeys a stop, and none w
     } as ContainerRecord;
     return printedBetween(container, { name: 'web', calendar: new Calendar() }, 0, finishedAtUs + 1).at(-1)?.text;
   };
-  expect(lastLine(0)).toBe('2026/01/01 00:00:14 [notice] 1#1: exit');
-  expect(lastLine(137)).toMatch(/start worker process 30$/);
+  expect(lastLine(0)).toBe('2026/01/01 00:00:14 [notice] 1#1: exit\n');
+  expect(lastLine(137)).toMatch(/start worker process 30\n$/);
 });
 
 describe('the log of processes', () => {
@@ -52,9 +52,9 @@ describe('the log of processes', () => {
     log.write(0, 'o\nrest', 12);
     const lines = log.between(0, 20);
     expect(lines.map(({ atUs, text }) => [atUs, text])).toEqual([
-      [10, 'one'],
-      [11, 'error'],
-      [12, 'two'],
+      [10, 'one\n'],
+      [11, 'error\n'],
+      [12, 'two\n'],
     ]);
     expect(log.between(10, 11)).toHaveLength(1);
   });
@@ -63,12 +63,12 @@ describe('the log of processes', () => {
     const log = new ContainerLog();
     log.write(0, 'half', 10);
     log.end(20);
-    expect(log.between(0, 30)).toEqual([{ atUs: 20, text: 'half', isPartial: true }]);
+    expect(log.between(0, 30)).toEqual([{ atUs: 20, text: 'half' }]);
   });
 
   test('begins again when it is larger than 10 MB', () => {
     const log = new ContainerLog();
     for (let time = 1; time <= 11; time++) log.write(0, `${'x'.repeat(1023)}\n`.repeat(1024), time);
-    expect(log.between(0, 20)).toHaveLength(1024);
+    expect(log.between(0, 20).map(({ atUs, text }) => [atUs, text.length])).toEqual([[11, 1024 * 1024]]);
   });
 });

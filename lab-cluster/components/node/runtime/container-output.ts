@@ -5,8 +5,8 @@ import type { Calendar } from '../../../base/sim/calendar.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import { toText } from '../../../unix/bytes.ts';
 import { lifetimeUs, type Print } from './program.ts';
-import type { LogLine } from './container-log.ts';
 import type { ContainerRecord, ContainerTable } from './container-table.ts';
+import type { LogChunk } from './log-chunks.ts';
 
 const MAX_REPEATS = 5_000;
 
@@ -23,9 +23,9 @@ export function loggedBetween(
   pod: PrintingPod,
   fromUs: Micros,
   toUs: Micros,
-): readonly LogLine[] {
+): readonly LogChunk[] {
   const printed = table.logs.get(container.id)?.between(fromUs, toUs) ?? [];
-  const lines = printed.map((line) => ({ ...line, text: toText(line.text) }));
+  const lines = printed.map(({ atUs, text }) => ({ atUs, text: toText(text) }));
   if (container.isProcess) return lines;
   const computed = printedBetween(container, pod, fromUs, toUs);
   return lines.length === 0 ? computed : [...lines, ...computed].sort((a, b) => a.atUs - b.atUs);
@@ -37,13 +37,13 @@ export function printedBetween(
   pod: PrintingPod,
   fromUs: Micros,
   toUs: Micros,
-): readonly LogLine[] {
+): readonly LogChunk[] {
   if (container.startedAtUs === 0) return [];
   const endUs = container.state === 'exited' ? Math.min(toUs, container.finishedAtUs) : toUs;
-  const lines: LogLine[] = [];
+  const lines: LogChunk[] = [];
   for (const print of printsOf(container)) {
     for (const atUs of timesOf(print, container.startedAtUs, fromUs, endUs))
-      lines.push({ atUs, text: fillText(print.text, pod, atUs) });
+      lines.push({ atUs, text: `${fillText(print.text, pod, atUs)}\n` });
   }
   return lines.sort((a, b) => a.atUs - b.atUs);
 }

@@ -22,6 +22,7 @@ import { startObstacle } from './start-obstacles.ts';
 import { besideTwins } from './twin-containers.ts';
 import type { StartFailure } from './products/product.ts';
 import { type ContainerRecord, containersOf, isAlive } from './container-table.ts';
+import { lastLinesOf } from './log-chunks.ts';
 import { entryAfterStart, isOwnProgram } from './start/start-entry.ts';
 import { startGapsOf } from './start/start-gaps.ts';
 import { hasStartScript, runStartScript } from './start/start-script.ts';
@@ -308,7 +309,7 @@ function keepLastLines(
   const run = log && findInPod(sim, podUid, 'run', ({ container }) => container.id === id);
   if (log === undefined || run === undefined) return;
   const tail = log.between(log.tailFromUs(finishedAtUs), finishedAtUs);
-  run.lastLines = tail.slice(-KEPT_LINES).map(({ text }) => text);
+  run.lastLines = lastLinesOf(tail, KEPT_LINES).map(({ text }) => text);
 }
 
 export function removeContainer(daemon: Daemon, containerId: string, ctx: Context): void {

@@ -14,6 +14,7 @@ import {
 import { ContainerUnix, type ProcessEnd } from './container-unix.ts';
 import type { CriSandbox } from './cri.ts';
 import type { Daemon } from './daemon.ts';
+import { joinLog, tailOf } from './log-chunks.ts';
 import { simOfContainer } from './patience.ts';
 import { podProcesses } from './pod-processes.ts';
 import { serverMemoryBytes } from './server-memory.ts';
@@ -138,11 +139,6 @@ function recordEnd(
 
 /** Models readLastStringFromContainerLogs of pkg/kubelet/kuberuntime. */
 function lastLines(log: ContainerLog | undefined, atUs: Micros): string {
-  const lines = log?.between(0, atUs).slice(-MAX_MESSAGE_LINES) ?? [];
-  return toText(
-    lines
-      .map(({ text, isPartial }) => (isPartial === true ? text : `${text}\n`))
-      .join('')
-      .slice(-MAX_LOG_MESSAGE_BYTES),
-  );
+  const tail = tailOf(log?.between(log.tailFromUs(atUs), atUs) ?? [], MAX_MESSAGE_LINES);
+  return toText(joinLog(tail).slice(-MAX_LOG_MESSAGE_BYTES));
 }

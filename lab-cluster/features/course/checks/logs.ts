@@ -80,6 +80,7 @@ function logsOf(
       -1,
       kernel.nowUs,
     );
-    return [lines.flatMap(({ text }) => (isOwnNote(text) ? [] : text.replace(/\n$/, ''))).join('\n')];
+    const printed = lines.flatMap(({ text }) => text.replace(/\n$/, '').split('\n'));
+    return [printed.filter((line) => !isOwnNote(line)).join('\n')];
   });
 }

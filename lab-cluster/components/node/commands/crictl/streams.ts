@@ -3,6 +3,7 @@ import type { Task } from '../../../../base/sim/sim.ts';
 import { TaskGroup } from '../../../../base/sim/task-group.ts';
 import { Signal } from '../../../../base/sim/task.ts';
 import { atExit } from '../../../../unix/at-exit.ts';
+import { toBytes } from '../../../../unix/bytes.ts';
 import type { Bytes } from '../../../../unix/program.ts';
 import { loggedBetween } from '../../runtime/container-output.ts';
 import {
@@ -12,6 +13,7 @@ import {
   type ProcessStreams,
 } from '../../runtime/container-processes.ts';
 import { containersOf, containerTable } from '../../runtime/container-table.ts';
+import { joinLog, tailOf } from '../../runtime/log-chunks.ts';
 import type { Call } from '../node-tool.ts';
 import { parseTime } from '../systemd/times.ts';
 import { type CriCommand, Fatal, findContainer } from './cri-call.ts';
@@ -30,17 +32,14 @@ export const logs: CriCommand = {
     const id = call.has('previous') ? earlier?.id : named.id;
     if (id === undefined) throw new Fatal(`previous terminated container ${named.name} not found`);
     const pod = { name: table.sandboxes.get(named.sandboxId)?.config.podName ?? '', calendar: clock.calendar };
+    const stamp = (atUs: number): string => `${clock.calendar.microTimestamp(atUs)} `;
     let fromUs = sinceUs(call);
     let tail = Number(call.value('tail') ?? -1);
     for (let container = table.containers.get(id); container !== undefined; container = table.containers.get(id)) {
       const lines = loggedBetween(table, container, pod, fromUs, clock.nowUs);
       fromUs = clock.nowUs;
-      const shown = tail >= 0 ? lines.slice(Math.max(0, lines.length - tail)) : lines;
-      yield* call.print(
-        shown.map(({ atUs, text }) =>
-          call.has('timestamps') ? `${clock.calendar.microTimestamp(atUs)} ${text}` : text,
-        ),
-      );
+      const text = joinLog(tail >= 0 ? tailOf(lines, tail) : lines, call.has('timestamps') ? stamp : undefined);
+      if (text !== '') yield* call.process.print(toBytes(text));
       if (!call.has('follow') || container.state === 'exited') break;
       tail = -1;
       yield* call.process.sleep(POLL_MS);
