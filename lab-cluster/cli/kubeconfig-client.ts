@@ -15,6 +15,9 @@ export interface ClusterClient {
   close(): void;
 }
 
+/** The request has timed out. */
+export class NoAnswer extends Error {}
+
 interface Entry {
   readonly fields: JsonMap;
   /** Relative paths in the fields start in the folder of their file. */
@@ -107,7 +110,7 @@ function send(url: string, body: object | undefined, options: RequestOptions): R
       response.on('end', () => resolve({ code: response.statusCode ?? 0, text: Buffer.concat(parts).toString() }));
       response.on('error', reject);
     });
-    request.on('timeout', () => request.destroy(new Error(`no answer within ${timeout / 1000} s`)));
+    request.on('timeout', () => request.destroy(new NoAnswer(`no answer within ${timeout / 1000} s`)));
     request.on('error', reject);
     request.end(body && JSON.stringify(body));
   });

@@ -3,12 +3,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { whatIfReport } from '../features/cluster-commands/what-if.ts';
 import { ScriptRunner } from '../features/computer/script-runner.ts';
 import { bootedCluster } from '../testing/fixtures/boot.ts';
 import { ServedLab } from '../testing/fixtures/served-lab.ts';
 import { webManifest } from '../testing/fixtures/what-if-lab.ts';
 import { parseArguments } from './arguments.ts';
-import { runWhatIf } from './what-if.ts';
+import { NoAnswer } from './kubeconfig-client.ts';
+import { lastState, runWhatIf } from './what-if.ts';
 
 const web = (image: string): string => webManifest({ image, spec: 'replicas: 1' });
 
@@ -45,6 +47,16 @@ test('a served cluster tries a file and a repair on copies, and exits with 0, 1 
   fileWith('shop/web:2');
   expect(await whatIf(folder)).toMatchObject({ exitCode: 2, text: expect.stringContaining('does not know the image') });
   expect((await lab.request('GET', '/apis/apps/v1/namespaces/default/deployments/web')).code).toBe(404);
+});
+
+test('a cluster that stops answering leaves the edit not judged', async () => {
+  const ask = (): Promise<never> => Promise.reject(new NoAnswer('no answer within 600 s'));
+  const state = await lastState(ask, { broken: 'pods/default/web' }, { out() {}, err() {} });
+  expect(whatIfReport(state, 'text')).toEqual({
+    lines: ['The edit was not judged: the cluster gave no answer within 600 s.'],
+    errors: [],
+    exitCode: 2,
+  });
 });
 
 test('the simulated shell tries a file, names wrong input, and leaves the cluster alone', async () => {

@@ -5,6 +5,7 @@ import type { KubeObject } from '../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../api/shared/requests/request.ts';
 import type { ClientMessage, ServerMessage } from '../api/shared/requests/session.ts';
 import type { AuditEvent } from '../components/apiserver/audit/audit-record.ts';
+import type { ParkedPod } from '../components/client/parked-pods.ts';
 import type { CallEvent } from '../components/etcd-api/call-types.ts';
 import type { EtcdInput } from './inputs/etcd-calls.ts';
 import type { RegistryChange } from '../components/node/images/built/image-registry.ts';
@@ -127,6 +128,8 @@ export interface ClusterOptions extends ClusterKeys, NodeSize {
   readonly repeatedUntilUs?: Micros;
   /** A saved cluster to continue. Without it, the cluster starts empty. */
   readonly resume?: SavedState;
+  /** Pods of `resume` that the cluster keeps without running them. Only for the copies of What if. */
+  readonly parkedPods?: readonly ParkedPod[];
 }
 
 /**

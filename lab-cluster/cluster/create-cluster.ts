@@ -3,6 +3,7 @@ import { installedRelease, setInstalledRelease, setMachineRelease } from '../api
 import type { Release } from '../api/shared/releases/release.ts';
 import type { AuditLog } from '../components/apiserver/audit/audit-record.ts';
 import { createNetTransport } from '../components/client/net-transport.ts';
+import { parkPods } from '../components/client/parked-pods.ts';
 import { startAutoscaler } from '../components/autoscaler/autoscaler.ts';
 import { startCloud } from '../components/cloud/cloud.ts';
 import { startCsiController } from '../components/cloud/csi/csi-controller.ts';
@@ -179,12 +180,13 @@ function storageLimits(
 function fillDisks(
   kernel: Kernel,
   machines: Machines,
-  { resume }: ClusterOptions,
+  { resume, parkedPods }: ClusterOptions,
   signing: Signing & ClusterKeys,
 ): void {
   if (resume !== undefined)
     loadState(kernel, machines, withCurrentCertificates(resume, signing, kernel.calendar.dateUs(resume.timeUs) / 1000));
   else if (machines.isBare) emptyEtcd(machines, machines.controlPlane, 0);
+  if (parkedPods !== undefined) parkPods(kernel.machines, parkedPods);
   for (const machine of machines.nodes)
     setMachineRelease(machine, savedMachineRelease(resume, machine) ?? installedRelease(kernel));
 }

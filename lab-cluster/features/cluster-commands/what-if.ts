@@ -98,7 +98,10 @@ function builtOverlay(name: string, folder: string, disk: SourceFiles): EditedFi
 }
 
 export function progressText(state: Extract<WhatIfState, { readonly share: number }>): string {
-  return `${state.stage === 'running' ? 'running two copies' : 'checking whether it lasts'}: ${Math.floor(state.share * 100)}%`;
+  const share = `${Math.floor(state.share * 100)}%`;
+  if (state.stage === 'running') return `running two copies: ${share}`;
+  if (state.stage === 'checking') return `checking whether it lasts: ${share}`;
+  return `${headlineOf(state.comparison)}, confirming it with other seeds: ${share}`;
 }
 
 /** `state` is the last one. */

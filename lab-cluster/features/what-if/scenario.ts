@@ -14,8 +14,11 @@ import type { LaneSubject } from './subject.ts';
 export interface Scenario {
   /** How far the pair that is being made has come, from 0 to 1. */
   readonly share: number;
-  /** Each `variant` above 0 draws other random numbers. */
-  runPair(variant: number): Steps<RunPair | WhatIfRefusal>;
+  /**
+   * Each `variant` above 0 draws other random numbers. `calm` is an earlier unchanged run in which nothing happened. An
+   * edit uses it again, because it would be the same with any seed.
+   */
+  runPair(variant: number, calm?: CopyRun): Steps<RunPair | WhatIfRefusal>;
 }
 
 export interface RunPair {
@@ -33,8 +36,10 @@ export interface RunPair {
     readonly atUs: Micros;
     /** The judged objects that have a problem in the user's cluster. */
     readonly troubled: readonly string[];
-    /** A third copy, whose pods were replaced without the edit. Undefined if no loss needs that comparison. */
-    readonly plainRollout: CopyRun | undefined;
+    /** Runs a third copy, whose pods are replaced without the edit. Undefined if that would explain no loss. */
+    runPlainRollout(): Steps<CopyRun | undefined>;
+    /** Whether the changed run has reached a parked application. If so, it doesn't count, and later runs include that. */
+    unparkDisturbed(): boolean;
     /**
      * Restarts the pods of the changed run that have not read an edited ConfigMap or Secret, and adds a note about it.
      */

@@ -11,7 +11,7 @@ import type {
 } from '../../pictures/inside/what-if/change-types.ts';
 import type { WhatIfRefusal } from '../../pictures/inside/what-if/what-if-types.ts';
 import { presentOf } from './edit/copy.ts';
-import { EditNow } from './edit/edit-now.ts';
+import { EditNow, namedKeys } from './edit/edit-now.ts';
 import { editFor, repairTarget, withMeasuredMemory } from './edit/proposal.ts';
 import { Experiment } from './experiment.ts';
 import { fieldName } from './fields/field.ts';
@@ -20,6 +20,7 @@ import { offerOf } from './offer.ts';
 import { Replay, unrepeatable } from './replay.ts';
 import { firstCommandUs, LEAD_US } from './run/additions.ts';
 import type { Steps } from './run/copy-run.ts';
+import { podCountOf, tooManyToRun } from './size-limit.ts';
 import { subjectOf, type WhatIfSubject } from './subject.ts';
 
 export const whatIfs = { offer, begin };
@@ -28,7 +29,7 @@ export const whatIfs = { offer, begin };
 function* offer(cluster: Cluster, options: ClusterOptions, address: BoxAddress, timeUs?: number): Steps<WhatIfOffer> {
   const subject = subjectOf(cluster, address, timeUs);
   const edit = editFor(cluster, subject.key, timeUs);
-  const present = edit?.needsMemory && presentOf(cluster, options);
+  const present = edit?.needsMemory && presentOf(cluster, options, namedKeys(cluster, edit));
   if (edit?.needsMemory === undefined) return offerOf(subject, edit);
   return offerOf(subject, typeof present === 'object' ? yield* withMeasuredMemory(edit, present) : undefined);
 }
@@ -42,7 +43,7 @@ function beginEdit(cluster: Cluster, options: ClusterOptions, question: EditQues
     return { stage: 'refused', reason: notFoundText(question.broken) };
   const edit = 'files' in question ? question : repairOf(cluster, question.broken);
   if (typeof edit === 'string') return undecided(edit);
-  const present = presentOf(cluster, options);
+  const present = presentOf(cluster, options, namedKeys(cluster, edit));
   return typeof present === 'string' ? undecided(present) : new Experiment(new EditNow(present, edit));
 }
 
@@ -69,6 +70,8 @@ function undecided(reason: string): WhatIfRefusal {
 }
 
 function beginReplay(cluster: Cluster, options: ClusterOptions, question: ReplayQuestion): Experiment | WhatIfRefusal {
+  const tooLarge = tooManyToRun(podCountOf(cluster));
+  if (tooLarge !== undefined) return undecided(tooLarge);
   const shown = subjectOf(cluster, question.address, question.timeUs);
   const field = shown.fields.find((each) => fieldName(each) === question.field);
   if (field === undefined)

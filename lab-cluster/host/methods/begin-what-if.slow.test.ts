@@ -17,7 +17,7 @@ test('a session with "Retry with preStop" opens, and What if repeats it after a 
   expect(opened).toMatchObject({ missing: [] });
   expect(await lab.ask('fork', { timeUs: readSession(text).state.timeUs - 500_000 })).toMatchObject({ isExact: true });
   let state = await lab.ask('beginWhatIf', { address: WEB_BOX, field: 'preStop', value: 'none' });
-  while (state.stage === 'running' || state.stage === 'checking') state = await lab.ask('continueWhatIf', null);
+  while (state.stage !== 'done' && state.stage !== 'refused') state = await lab.ask('continueWhatIf', null);
   expect(state.stage === 'done' ? state.comparison.headline[0]?.text : state).toBe('0 failed requests');
   expect(state).toMatchObject({ comparison: { outcome: 'worse' } });
 });

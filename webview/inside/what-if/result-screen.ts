@@ -148,7 +148,7 @@ function firstFailure({ runs: [, { lanes }] }: RunComparison): readonly LaneMome
 function resultStory({ whatIf, comparison }: Shown): Story {
   const { tone, sentence, price, evidence, outcome } = comparison;
   const { state, done } = whatIf;
-  const progress = state?.stage === 'checking' ? state.share : undefined;
+  const progress = state?.stage === 'checking' || state?.stage === 'confirming' ? state.share : undefined;
   const back = backOffer(comparison, progress !== undefined);
   const keep = keepOffers(whatIf, comparison);
   const rows = evidence ?? (price === '' ? [] : [{ title: '', text: price, marked: undefined }]);

@@ -10,6 +10,7 @@ import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
+import { isParked } from '../../client/parked-pods.ts';
 import { done, requeueAfter, retry, type Outcome } from '../../client/reconcile-loop.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { conditionOf } from '../shared/conditions.ts';
@@ -214,7 +215,7 @@ function* markPodsNotReady(
 ): Task<{ readonly count: number; readonly problem?: Status }> {
   let count = 0;
   for (const pod of tools.informer(pods).byIndex(byNode, node.metadata.name)) {
-    if (!isPodReady(pod)) continue;
+    if (!isPodReady(pod) || isParked(tools.sim.machine, pod.metadata.uid)) continue;
     const now = tools.sim.clock.timestamp;
     const conditions = (pod.status.conditions ?? []).map((condition) =>
       condition.type === 'Ready' ? ({ ...condition, status: 'False', lastTransitionTime: now } as const) : condition,

@@ -3,6 +3,7 @@
 import type { Decision } from '../../../base/sim/decision.ts';
 import { mergedIntoNewer } from '../../../base/sim/further-causes.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
+import { isParked } from '../../client/parked-pods.ts';
 import { podSynced } from './decisions.ts';
 import { type Kubelet, type PodWorker, mustStop, spanName } from './kubelet-state.ts';
 import { finishPod, shortenGrace, stopPod } from './pod-stop.ts';
@@ -10,6 +11,7 @@ import { runPod } from './pod-run.ts';
 
 /** Requests a pass. It follows the pass in progress. A stop interrupts a pass that only waits. */
 export function requestSync(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
+  if (isParked(kubelet.sim.machine, worker.uid) && !mustStop(worker)) return;
   kubelet.syncCount += 1;
   worker.due = mergedIntoNewer(worker.due, ctx);
   if (worker.busy) {

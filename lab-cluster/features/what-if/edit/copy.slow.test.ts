@@ -10,7 +10,7 @@ test('a copy has a volume of 9 MiB, and its writes stay in the copy', () => {
   const lab = new WhatIfLab({ addons: true });
   lab.run(`${createScript(podWithClaim('a'))}; kubectl exec a -- sh -c 'head -c 9437184 /dev/zero > /data/large'`);
   const before = claimContents(lab.cluster.save());
-  const present = presentOf(lab.cluster, lab.options);
+  const present = presentOf(lab.cluster, lab.options, ['pods/default/a']);
   if (typeof present === 'string') return expect.fail(present);
   const steps = startCopy(present, 0);
   let step = steps.next();

@@ -6,14 +6,15 @@ import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { restartsIn } from '../../../explain/boxes/workload/pod-lives.ts';
 import type { ProblemEdit } from '../../../explain/judge/edits/edit-types.ts';
 import { isSettled } from '../../../explain/judge/settled/workload-state.ts';
+import { whyOf } from '../../../explain/judge/why.ts';
 import { titleOf } from '../../../manifests/application/object-names.ts';
+import { Release } from '../../../manifests/project/release.ts';
 import type { EditedFile } from '../../../pictures/inside/what-if/change-types.ts';
 import type { WhatIfRefusal } from '../../../pictures/inside/what-if/what-if-types.ts';
 import { changedFields } from '../../forecast/changed-fields.ts';
 import { deletePodsOf } from '../../runner/restart.ts';
-import { until, untilProgramsRun, type Wait, workloadsOf } from '../../runner/waiting.ts';
+import { storeKeyOf, until, untilProgramsRun, type Wait, workloadsOf } from '../../runner/waiting.ts';
 import type { ResultNote } from '../result/notes.ts';
-import { steadyRequests } from '../result/steady-requests.ts';
 import { warningSigns } from '../result/warning-signs.ts';
 import { addTraffic, LEAD_US } from '../run/additions.ts';
 import { awaited, passing, type CopyRun, type Steps } from '../run/copy-run.ts';
@@ -22,14 +23,25 @@ import type { RunPair, Scenario } from '../scenario.ts';
 import { isForClients } from '../subject.ts';
 import { type AppliedEdit, applyFiles, applyRepair } from './applied-edit.ts';
 import { concernedKeys, userObjects } from './concerned.ts';
-import { type Present, startCopy } from './copy.ts';
+import { type Present, sizeObstacle, startCopy } from './copy.ts';
 import { type EditedCopy, podDoubts, ruleDoubts, staleWorkloads, unrepeatedDoubts } from './doubts.ts';
 import { triedEdit } from './edited-fields.ts';
+import { beyondEdit, type Parked, undisturbed } from './parking.ts';
 import { editedWorkloads, restartRollouts } from './plain-rollout.ts';
 import { withMeasuredMemory, withNextRepair } from './proposal.ts';
 import { questionsOfEdit } from './questions.ts';
 
 export type Edit = { readonly files: readonly EditedFile[]; readonly namespace: string } | ProblemEdit;
+
+/** What a pair of runs has found. `judged` also has the objects that the edit has broken unexpectedly. */
+interface FinishedEdit {
+  readonly runs: readonly [before: CopyRun, after: CopyRun];
+  readonly copy: EditedCopy;
+  readonly judged: readonly string[];
+  readonly applied: AppliedEdit;
+  /** Those that got requests. */
+  readonly services: readonly string[];
+}
 
 /** Requests a second. The gaps of a rollout are short, but a long one would cost too much at the first rate. */
 const RATES = { first: 10, later: 2 };
@@ -42,9 +54,19 @@ const RESTARTS_US = 120_000_000;
 const START_NOTE =
   'Both copies start from the objects and disks that your cluster has now. Their containers start anew.';
 
+/** The keys of the objects that the edit names. An invalid file may name none. */
+export function namedKeys(cluster: Cluster, edit: Edit): readonly string[] {
+  if ('edits' in edit) return [storeKeyOf(cluster, edit.object)];
+  const parts = edit.files.map(({ name, text }) => ({ path: name, text }));
+  return new Release(parts, edit.namespace).objects.map((object) => {
+    const metadata = { ...object.metadata, namespace: object.metadata.namespace || edit.namespace };
+    return storeKeyOf(cluster, { ...object, metadata });
+  });
+}
+
 export class EditNow implements Scenario {
   share = 0;
-  readonly #present: Present;
+  #present: Present;
   #edit: Edit;
 
   constructor(present: Present, edit: Edit) {
@@ -52,9 +74,11 @@ export class EditNow implements Scenario {
     this.#edit = edit;
   }
 
-  *runPair(variant: number): Steps<RunPair | WhatIfRefusal> {
+  *runPair(variant: number, calm?: CopyRun): Steps<RunPair | WhatIfRefusal> {
     const present = this.#present;
     this.share = 0;
+    const tooLarge = sizeObstacle(present);
+    if (tooLarge !== undefined) return { stage: 'refused', reason: tooLarge, isUndecided: true };
     if ('edits' in this.#edit) this.#edit = yield* withMeasuredMemory(this.#edit, present);
     const edit = this.#edit;
     const after = yield* startCopy(present, variant);
@@ -73,74 +97,86 @@ export class EditNow implements Scenario {
         reason: 'Your cluster has all of this already, so there is nothing to try.',
         isUndecided: true,
       };
-    const before = yield* startCopy(present, variant);
+    if (variant === 0 && this.#keepParked(beyondEdit(present.parked, cluster, edited))) return yield* this.runPair(0);
+    const before = calm ?? (yield* startCopy(present, variant));
     yield* before.runTo(cluster.nowUs);
     this.share = 0.6;
     const keys = edited.map(({ key }) => key);
     const concerned = [...new Set([...concernedKeys(cluster, keys), ...concernedKeys(before.cluster, keys)])];
     const services = concerned.filter((key) => takesRequests(before.cluster, key)).slice(0, MAX_SERVICES);
-    for (const run of [before, after]) sendRequests(run, services, atUs);
+    const runs = calm === undefined ? [before, after] : [after];
+    for (const run of runs) sendRequests(run, services, atUs);
     const copy = { cluster, edited, judged: concerned, atUs, oldPods };
-    yield* settle(before, after, copy);
+    yield* settle({ before, after, runs }, copy);
+    const unparkDisturbed = (): boolean => this.#keepParked(undisturbed(this.#present.parked, cluster));
+    if (unparkDisturbed()) return yield* this.runPair(variant, calm);
     const longer = variant === 0 && 'edits' in edit ? withNextRepair(edit, cluster) : undefined;
     if (longer !== undefined) {
       this.#edit = longer;
       return yield* this.runPair(variant);
     }
-    const plainRollout = yield* this.#runPlainRollout(variant, copy, services);
     this.share = 1;
-    const isNewlyBroken = (key: string): boolean => isBroken(cluster, key) && !isBroken(before.cluster, key);
-    const judged = [...new Set([...concerned, ...[...userObjects(cluster).keys()].filter(isNewlyBroken)])];
+    const judged = [...new Set([...concerned, ...(yield* newlyBroken(before.cluster, cluster, present.parked))])];
+    const parts = { runs: [before, after], copy, judged, applied, services } as const;
+    return this.#pairOf(parts, variant, unparkDisturbed);
+  }
+
+  /** Returns whether that unparks any application. */
+  #keepParked(parked: Parked): boolean {
+    const hasFewer = parked.length < this.#present.parked.length;
+    this.#present = { ...this.#present, parked };
+    return hasFewer;
+  }
+
+  #pairOf(parts: FinishedEdit, variant: number, unparkDisturbed: () => boolean): RunPair {
+    const { runs, copy, judged, applied, services } = parts;
+    const [before, after] = runs;
+    const { cluster, edited, atUs } = copy;
+    const [edit, toUs] = [this.#edit, cluster.nowUs];
     const [key = ''] = judged.filter((each) => workloadsOf({ cluster, keys: [each] }).length > 0);
     const object = cluster.objectAt(key);
-    const [broken, troubled] = [present.objects.broken, present.objects.troubled].map((all) =>
-      all.filter((each) => judged.includes(each)),
-    );
+    const broken = this.#present.objects.broken.filter((each) => judged.includes(each));
+    const troubled = this.#present.objects.troubled.filter((each) => judged.includes(each));
     const notes = [...this.#notes(applied, services, judged)];
     return {
       runs: [
         { run: before, pod: undefined },
         { run: after, pod: undefined },
       ],
-      window: { fromUs: atUs - LEAD_US / 2, toUs: cluster.nowUs },
+      window: { fromUs: atUs - LEAD_US / 2, toUs },
       judged,
       tried: triedEdit(edited, 'edits' in edit ? edit : undefined),
-      subject: object && { key, object, atUs: cluster.nowUs, pod: undefined, autoscaler: undefined },
+      subject: object && { key, object, atUs: toUs, pod: undefined, autoscaler: undefined },
       notes,
       edit: {
         atUs,
-        troubled: troubled ?? [],
-        plainRollout,
+        troubled,
+        runPlainRollout: () => this.#runPlainRollout(variant, parts, toUs),
+        unparkDisturbed,
         *restartStalePods() {
           notes.push(...(yield* restartStalePods(after, copy)));
         },
         questions: () => questionsOfEdit({ ...copy, judged }, before.cluster, applied.objects),
         doubts: (problems) => [
-          ...unrepeatedDoubts(cluster, broken ?? [], problems),
-          ...podDoubts({ cluster, edited, judged, atUs, oldPods }),
+          ...unrepeatedDoubts(cluster, broken, problems),
+          ...podDoubts({ ...copy, judged }),
           ...ruleDoubts(edited, problems),
         ],
       },
     };
   }
 
-  /**
-   * Undefined unless the edit has replaced or removed the pods of a working application, and has lost something on the
-   * way.
-   */
-  *#runPlainRollout(variant: number, copy: EditedCopy, services: readonly string[]): Steps<CopyRun | undefined> {
+  /** Undefined unless the edit has replaced or removed the pods of a working application. */
+  *#runPlainRollout(variant: number, { copy, services }: FinishedEdit, toUs: number): Steps<CopyRun | undefined> {
     const { cluster, judged, atUs } = copy;
     const workloads = editedWorkloads(copy.edited);
     const hasFailure = judged.some((key) => isBroken(cluster, key) || this.#present.objects.broken.includes(key));
     if (workloads.length === 0 || hasFailure) return undefined;
-    const { failed } = steadyRequests(cluster, judged, { fromUs: atUs, toUs: cluster.nowUs });
-    // Without requests, only the time without a ready pod can tell.
-    if (failed === 0) return undefined;
     const run = yield* startCopy(this.#present, variant);
     restartRollouts(run, workloads);
     run.catchUp();
     sendRequests(run, services, atUs);
-    yield* run.runTo(cluster.nowUs);
+    yield* run.runTo(toUs);
     return run;
   }
 
@@ -186,6 +222,18 @@ function isBroken(cluster: Cluster, key: string): boolean {
   return cluster.why(key)?.verdict === 'broken';
 }
 
+function* newlyBroken(before: Cluster, after: Cluster, parked: Parked): Steps<readonly string[]> {
+  const skipped = new Set(parked.flatMap(({ keys }) => keys));
+  const source = after.whySource();
+  const keys: string[] = [];
+  for (const [key, object] of userObjects(after)) {
+    if (skipped.has(key)) continue;
+    if (whyOf(source, object).verdict === 'broken' && !isBroken(before, key)) keys.push(key);
+    yield;
+  }
+  return keys;
+}
+
 /** Waits until each workload of the edited copy has settled, or has a new pod that is broken. */
 function untilOver(after: CopyRun, { cluster, judged, oldPods }: EditedCopy): Wait<unknown> {
   const watched = { cluster, keys: judged, stepSeconds: 2 };
@@ -200,13 +248,17 @@ function untilOver(after: CopyRun, { cluster, judged, oldPods }: EditedCopy): Wa
   return until(watched, () => judged.every(isOver));
 }
 
-function* settle(before: CopyRun, after: CopyRun, copy: EditedCopy): Steps {
+/** `runs` are those of the two that have yet to run. */
+function* settle(
+  { before, after, runs }: { readonly before: CopyRun; readonly after: CopyRun; readonly runs: readonly CopyRun[] },
+  copy: EditedCopy,
+): Steps {
   const { cluster, judged, atUs } = copy;
-  yield* passing(untilOver(after, copy), before, after);
-  yield* passing(untilProgramsRun({ cluster, keys: judged, stepSeconds: 2 }), before, after);
+  yield* passing(untilOver(after, copy), ...runs);
+  yield* passing(untilProgramsRun({ cluster, keys: judged, stepSeconds: 2 }), ...runs);
   const isFailing = warningSigns(before, judged, before.cluster.nowUs).some(({ type }) => type === 'probe-fails');
   const keepsRestarting =
     isFailing || judged.some((key) => podsOf(before.cluster, key).some((pod) => restartsIn(pod) > 0));
   const endUs = Math.max(cluster.nowUs + AFTERWARDS_US, keepsRestarting ? atUs + RESTARTS_US : 0);
-  for (const run of [before, after]) yield* run.runTo(endUs);
+  for (const run of runs) yield* run.runTo(endUs);
 }

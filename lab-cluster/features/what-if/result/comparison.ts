@@ -63,6 +63,7 @@ export function comparisonOf(
   // A replay changes a field on which a program's behaviour depends, so any assumption leaves it open.
   const restsOnAssumption = edit === undefined ? isAssumed : questions.length > 0;
   const isOpen = restsOnAssumption || ending === 'unknown' || check === 'impossible';
+  const isRunning = check === 'running' || check === 'confirming';
   const [first, ...more] = tried.fields;
   const shown = (reading: RunReading, value = ''): ShownRun => ({
     value,
@@ -77,8 +78,7 @@ export function comparisonOf(
     ...words,
     ...{ ending, worse, questions, fields: tried.fields, changes: tried.changes },
     kind: edit === undefined ? 'replay' : 'edit',
-    result:
-      check === 'running' ? 'not-judged' : resultOf(evidenceOf({ problems: watched.problems, worse, isOpen })).outcome,
+    result: isRunning ? 'not-judged' : resultOf(evidenceOf({ problems: watched.problems, worse, isOpen })).outcome,
     better: stopsAllPods ? [] : clausesOf('gain'),
     problems: watched.problems.map(({ object, cause, text, advice }) => ({ object, cause, text, advice })),
     testedSeconds: Math.round(testedUs / 1e6),

@@ -74,13 +74,10 @@ export function* readPair(
   const [before, after] = readings;
   if (before === undefined || after === undefined) return undefined;
   const problems = againstUnchanged(after.problems, before.problems);
-  const ofPlainRollout = plainRolloutFigures({ ...pair, subject });
-  return [before, { ...after, problems, ofPlainRollout, figures: { ...after.figures, health: healthOf(problems) } }];
+  return [before, { ...after, problems, figures: { ...after.figures, health: healthOf(problems) } }];
 }
 
-function plainRolloutFigures({ edit, judged, subject, window }: RunPair): Figures | undefined {
-  const run = edit?.plainRollout;
-  if (run === undefined) return undefined;
+export function plainRolloutFigures(run: CopyRun, { judged, subject, window }: RunPair): Figures {
   return {
     failed: steadyRequests(run.cluster, judged, window).failed,
     downtime: subject && podCounts(subject, run, window).downtime,

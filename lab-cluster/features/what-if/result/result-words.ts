@@ -10,8 +10,8 @@ import { arrow, type ChangeFacts, clauseOf, condition, type Said } from './share
 
 export interface ResultFacts extends ChangeFacts {
   readonly differences: readonly RunDifference[];
-  /** `impossible`: the history does not repeat with other seeds. */
-  readonly check: 'running' | 'done' | 'impossible';
+  /** `confirming`: only the other seeds are still to come. `impossible`: the history does not repeat with those. */
+  readonly check: 'running' | 'confirming' | 'done' | 'impossible';
   readonly isAssumed: boolean;
   readonly hasRollout: boolean;
   readonly hasDeletion: boolean;
@@ -60,6 +60,7 @@ function cellOf(measure: RunMeasure, values: readonly number[]): string {
 }
 
 function said(facts: ResultFacts): Said {
+  if (facts.check === 'confirming') return unconfirmed(said({ ...facts, check: 'done' }));
   if (facts.check !== 'done') return unchecked(facts);
   if (facts.stopsAllPods) return stopped(facts);
   const effects = facts.differences.filter(({ finding }) => finding === 'gain' || finding === 'loss');
@@ -82,6 +83,18 @@ function said(facts: ResultFacts): Said {
   if (effects[0] !== undefined) return lost(facts, effects[0]);
   const visible = doubts.find(differsFirst);
   return visible === undefined ? same(facts) : doubted(facts, visible);
+}
+
+/** Nothing is green before the other seeds agree. */
+function unconfirmed({ tone, headline, sentence }: Said): Said {
+  const words = headline.map((word) => (word.tone === 'good' ? { text: word.text } : word));
+  return {
+    outcome: 'unchecked',
+    tone: tone === 'good' ? 'plain' : tone,
+    headline: [...words, { text: '(first run)' }],
+    sentence,
+    price: 'More runs are checking that this wasn’t just chance.',
+  };
 }
 
 function unchecked({ check }: ResultFacts): Said {

@@ -7,23 +7,39 @@ import { workloadOf } from '../../../manifests/application/workload.ts';
 import { periodText } from '../../../pictures/inside/amounts.ts';
 import type { LaneSubject } from '../subject.ts';
 import type { RunDifference } from './differences.ts';
+import { measuresOf } from './measures.ts';
 import type { ReadingPair } from './readings.ts';
 
 /** Two rollouts of the same pods differ by chance, so an edit must lose clearly more. */
 const MARGIN = 1.5;
+const LOSSES = measuresOf('copy', '').filter(({ id }) => id === 'failed' || id === 'downtime');
 
 /**
  * Undefined if no plain rollout was run for this measure. Otherwise `rollout` means that the edit is not to blame for
  * the loss.
  */
 export function blameFor(
-  { measure, after }: RunDifference,
+  { measure, after }: Pick<RunDifference, 'measure' | 'after'>,
   readings: readonly ReadingPair[],
 ): 'edit' | 'rollout' | undefined {
   const plain = readings.flatMap(([, { ofPlainRollout }]) => ofPlainRollout?.[measure.id] ?? []);
   if (plain.length === 0 || after.every((value) => value === 0)) return undefined;
   const worst = Math.max(...plain);
   return worst === 0 || Math.min(...after) > worst * MARGIN + (measure.least ?? 1) ? 'edit' : 'rollout';
+}
+
+/**
+ * Whether the newest pair has a loss that a plain rollout may explain. Once the rollout is to blame for a measure, no
+ * further seed can change that.
+ */
+export function needsPlainRollout(readings: readonly ReadingPair[]): boolean {
+  const { figures = {} } = readings.at(-1)?.[1] ?? {};
+  // Without requests, only the time without a ready pod can tell.
+  if (figures.failed === 0) return false;
+  return LOSSES.some((measure) => {
+    const after = readings.flatMap(([, each]) => each.figures[measure.id] ?? []);
+    return (figures[measure.id] ?? 0) > 0 && blameFor({ measure, after }, readings) !== 'rollout';
+  });
 }
 
 /** Sentences about the losses for which only the rollout is to blame, or ''. */

@@ -7,8 +7,11 @@ export type WhatIfState =
   | WhatIfRefusal
   /** `share` goes from 0 to 1 in each stage. */
   | { readonly stage: 'running'; readonly share: number }
-  /** `checking`: both runs are there, and further seeds still run. */
-  | { readonly stage: 'checking' | 'done'; readonly share: number; readonly comparison: RunComparison };
+  /**
+   * `checking`: both runs are there, and the changed one is still watched. `confirming`: they have a verdict, and
+   * further seeds still run.
+   */
+  | { readonly stage: 'checking' | 'confirming' | 'done'; readonly share: number; readonly comparison: RunComparison };
 
 /** The point in the cluster's history at which a What if began. From the same point, it gives the same result. */
 export interface WhatIfStart {

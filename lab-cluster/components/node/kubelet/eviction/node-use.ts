@@ -1,6 +1,7 @@
 // Measures what a node and its pods use. Like cAdvisor, it reads the machine itself, so it needs no container runtime.
 import { milliValue } from '../../../../api/shared/quantities/quantity.ts';
 import type { Machine } from '../../../../base/sim/machine.ts';
+import { parkedBytes } from '../../../client/parked-pods.ts';
 import { DISK_BYTES, usedDiskBytes } from '../../disk-use.ts';
 import { EmptyDir, podVolumes } from '../../pod-volumes.ts';
 import { containerStats, totalUse } from '../../runtime/container-stats.ts';
@@ -19,7 +20,7 @@ export function observe(machine: Machine, memory: string): Observations {
   const { memoryBytes, pids } = totalUse(machine);
   const capacity = milliValue(memory) / 1000;
   return {
-    memory: { capacity, available: wholeBlocks(capacity - memoryBytes) },
+    memory: { capacity, available: wholeBlocks(capacity - memoryBytes - parkedBytes(machine)) },
     'ephemeral-storage': { capacity: DISK_BYTES, available: wholeBlocks(DISK_BYTES - usedDiskBytes(machine)) },
     pids: { capacity: MAX_PIDS, available: MAX_PIDS - pids },
   };

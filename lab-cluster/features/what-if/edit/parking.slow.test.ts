@@ -1,0 +1,100 @@
+// Tests that What if runs only the applications that an edit can reach, and that the others still take part.
+import { expect, test } from 'vitest';
+import { WhatIfLab } from '../../../testing/fixtures/what-if-lab.ts';
+import { whatIfs } from '../what-if.ts';
+import { applicationsToPark } from './parking.ts';
+
+function application(name: string, { container = '', pod = '', replicas = 1, image = 'nginx:1.27' } = {}): string {
+  return `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  replicas: ${replicas}
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec:
+      ${pod}
+      containers:
+      - name: main
+        image: ${image}
+        ports: [{containerPort: 80}]
+        ${container}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: ${name}}
+spec: {selector: {app: ${name}}, ports: [{port: 80}]}
+`;
+}
+
+function labWith(...manifests: readonly string[]): WhatIfLab {
+  const lab = new WhatIfLab({ workers: 1, addons: true }, { 'all.yaml': manifests.join('---\n') });
+  lab.run('kubectl apply -f all.yaml; sleep 60');
+  return lab;
+}
+
+const cpus = (count: number): string => `resources: {requests: {cpu: ${count}}}`;
+
+test('only healthy applications that have no link with the edit are parked', () => {
+  const lab = labWith(
+    application('web', { container: 'env: [{name: API_URL, value: "http://api"}]' }),
+    application('api'),
+    application('caller', { container: 'env: [{name: WEB_URL, value: "http://web"}]' }),
+    application('blog'),
+    application('broken', { image: 'nginx:1.277' }),
+    application('agent', { pod: 'hostNetwork: true' }),
+  );
+  const parked = applicationsToPark(lab.cluster, ['deployments/default/web']);
+  expect(parked.map(({ keys }) => keys.toSorted())).toEqual([['deployments/default/blog', 'services/default/blog']]);
+});
+
+test('a parked pod keeps its share of the node', async () => {
+  const lab = labWith(application('web'), application('blog', { container: cpus(3) }));
+  expect(await lab.tryEdit(application('web', { container: cpus(2) }))).toMatchObject({
+    problems: [{ cause: 'no-node', text: expect.stringContaining('Insufficient cpu') }],
+  });
+});
+
+test('an edit that pushes a parked pod off its node shows that', async () => {
+  const urgent = 'apiVersion: scheduling.k8s.io/v1\nkind: PriorityClass\nmetadata: {name: urgent}\nvalue: 1000\n';
+  const lab = labWith(urgent, application('web'), application('blog', { container: cpus(3) }));
+  const comparison = await lab.tryEdit(application('web', { container: cpus(2), pod: 'priorityClassName: urgent' }));
+  expect(comparison).toMatchObject({
+    problems: [{ object: 'deployments/default/blog', cause: 'no-node' }, { object: 'services/default/blog' }],
+  });
+});
+
+test('a parked application answers a call that no setting shows', async () => {
+  const lab = labWith(application('web'), application('blog'));
+  const script = 'a=bl; until wget -qO- -T 2 "http://$a""og"; do sleep 2; done';
+  const pod = `initContainers: [{name: wait, image: "busybox:1.36", command: [sh, -c, '${script}']}]`;
+  expect(await lab.tryEdit(application('web', { pod }))).toMatchObject({ ending: 'healthy' });
+});
+
+test('an edit beside 400 unrelated pods runs, and one of those pods is refused', async () => {
+  const manifests = [application('web'), application('crowd', { replicas: 400 })].join('---\n');
+  const lab = new WhatIfLab({ workers: 4, addons: true }, { 'all.yaml': manifests });
+  lab.run('kubectl apply -f all.yaml; kubectl rollout status deployment/crowd; sleep 20');
+  const begin = (text: string): unknown =>
+    whatIfs.begin(lab.cluster, lab.options, { files: [{ name: 'edit.yaml', text }], namespace: 'default' });
+  expect(begin(application('crowd', { replicas: 401 }))).toMatchObject({
+    isUndecided: true,
+    reason: expect.stringContaining('What if runs at most 300'),
+  });
+  expect(await lab.tryEdit(application('web', { replicas: 2 }))).toMatchObject({ result: 'passed' });
+});
+
+test('the first seed gives a verdict, which is not green before the others have run', async () => {
+  const lab = labWith(application('web'));
+  const files = [{ name: 'edit.yaml', text: application('web', { replicas: 2 }) }];
+  const experiment = whatIfs.begin(lab.cluster, lab.options, { files, namespace: 'default' });
+  if ('reason' in experiment) return expect.fail(experiment.reason);
+  while (experiment.state.stage === 'running' || experiment.state.stage === 'checking')
+    await experiment.steps.next().value;
+  expect(experiment.pairs).toHaveLength(1);
+  expect(experiment.state).toMatchObject({
+    stage: 'confirming',
+    comparison: { result: 'not-judged', tone: 'plain', headline: [{ text: 'Still healthy' }, { text: '(first run)' }] },
+  });
+});
