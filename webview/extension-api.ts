@@ -4,7 +4,7 @@ import type { Remedy } from '../lab-cluster/base/text/remedy.ts';
 import type { LabMethods } from '../lab-cluster/host/protocol.ts';
 import type { Analogy } from '../lab-cluster/index.ts';
 import type { BuildPart } from '../lab-cluster/pictures/architecture/subjects/construction-types.ts';
-import type { PicturePart } from '../lab-cluster/pictures/diagram-types.ts';
+import type { LinkTarget, PicturePart } from '../lab-cluster/pictures/diagram-types.ts';
 import type { FlowStep } from '../lab-cluster/pictures/flow-types.ts';
 import type { FileLine } from './line-protocol.ts';
 import type { BoxAddress, ManifestPlace } from '../lab-cluster/pictures/inside/box-types.ts';
@@ -73,6 +73,8 @@ export interface LabCall {
 export interface PickedObject {
   readonly object: string;
   readonly part?: PicturePart | undefined;
+  /** For a click on a line of the picture: the object that it leads to. */
+  readonly linkTo?: LinkTarget | undefined;
 }
 
 export type ShownStep = Pick<FlowStep, 'span' | 'spans'>;

@@ -154,3 +154,26 @@ test.each([
     expect(user.transcript.match(/(?<=marks lines ).*/g)).toEqual([lines]);
   }),
 );
+
+test.each([
+  ['services/default/web', { kind: 'Deployment', name: 'web' }, ['app: web # of the Service', 'targetPort: 80']],
+  ['deployments/default/web', { kind: 'Service', name: 'db' }, ['value: postgres://db.default:5432/shop']],
+  ['deployments/default/web', { kind: 'ConfigMap', name: 'web' }, ['name: web # of the ConfigMap']],
+] as const)('a click on the line from %s to %j marks %j', (object, linkTo, lines) => {
+  const settings = `          env:
+            - name: DB_URL
+              value: postgres://db.default:5432/shop
+          envFrom:
+            - configMapRef:
+                name: web # of the ConfigMap
+          ports:
+            - containerPort: 80
+`;
+  const files = { 'shop.yaml': together(deploymentText('web', 3, 'nginx:1.27', settings), SERVICE) };
+  return withUser({ files, hasCluster: false }, async (user) => {
+    await opensBeside(user);
+    await user.does('clicks a line', () => callFromPage(user, { type: 'noteSelection', object, linkTo }));
+    const marked = user.transcript.match(/(?<=marks lines )\d+/g) ?? [];
+    expect(marked.map((number) => textOfLine(user, Number(number)))).toEqual(lines);
+  });
+});

@@ -6,7 +6,7 @@ import { manifestFiles } from '../editor/manifests.ts';
 import { keyText, ownersOf } from '../kube/owners.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import type { Explorer } from '../explorer/explorer.ts';
-import type { PicturePart } from '../../lab-cluster/pictures/diagram-types.ts';
+import type { LinkTarget, PicturePart } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { FieldWish, PickedObject, ShownStep } from '../../webview/extension-api.ts';
 import type { FileLine } from '../../webview/line-protocol.ts';
 import { LineUnderCursor } from './line-under-cursor.ts';
@@ -48,13 +48,13 @@ export class SharedSelection implements vscode.Disposable {
   }
 
   /** The user has selected an object in a picture. */
-  async takeFromView({ object, part }: PickedObject): Promise<void> {
+  async takeFromView({ object, part, linkTo }: PickedObject): Promise<void> {
     const ref = parseRef(object);
     this.#line.clear();
     this.#unmark();
     if (ref === undefined) return;
     this.#explorer.reveal(ref);
-    await this.#markManifest(ref, this.#app.secrecy.shown('explanations', part));
+    await this.#markManifest(ref, this.#app.secrecy.shown('explanations', linkTo ?? part));
   }
 
   async markStep(step: ShownStep | undefined): Promise<void> {
@@ -105,7 +105,7 @@ export class SharedSelection implements vscode.Disposable {
   }
 
   /** A pod has the manifest of its workload. If no line of it gives the part, the whole manifest is marked. */
-  async #markManifest(ref: ObjectRef, part: PicturePart | undefined): Promise<void> {
+  async #markManifest(ref: ObjectRef, part: PicturePart | LinkTarget | undefined): Promise<void> {
     const { store, manifests, namespaces, reader } = this.#app;
     const marks = this.#marks;
     const stored = store.get(ref.plural, keyText(ref));

@@ -23,7 +23,7 @@ import type {
   TextChange,
 } from '../../lab-cluster/manifests/validation/manifest-types.ts';
 import type { ReadingChange } from '../../lab-cluster/manifests/validation/reading-change.ts';
-import type { Diagram, PicturePart } from '../../lab-cluster/pictures/diagram-types.ts';
+import type { Diagram, LinkTarget, PicturePart } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Preview } from '../../lab-cluster/pictures/draft/draft-types.ts';
 import type { ProjectFacts } from '../project/project-settings.ts';
 import type { SearchMethods, SourceMethods } from '../sources/source-protocol.ts';
@@ -158,7 +158,7 @@ export interface ManifestMethods extends SearchMethods, SourceMethods, RefactorM
     result: readonly number[];
   };
   shownLines: {
-    params: Pick<Position, 'file' | 'text' | 'offset'> & { readonly part: PicturePart };
+    params: Pick<Position, 'file' | 'text' | 'offset'> & { readonly part: PicturePart | LinkTarget };
     result: readonly number[];
   };
   notes: { params: Pick<Position, 'file' | 'text'>; result: readonly LineNote[] };

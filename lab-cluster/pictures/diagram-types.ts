@@ -82,6 +82,11 @@ export type CardRole = 'outside' | 'route' | 'service' | 'workload' | 'data' | '
  */
 export type PicturePart = 'card' | 'name' | 'pods' | 'images' | 'labels' | 'ports' | 'facts' | 'line' | 'tag' | 'none';
 
+export interface LinkTarget {
+  readonly kind: string;
+  readonly name: string;
+}
+
 /** Both pictures draw the pods of a workload with it. */
 export interface Look {
   readonly colour: 1 | 2 | 3 | 4 | 5 | 6;

@@ -3,11 +3,12 @@
 import { html, nothing } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import { describeDiagram } from '../../lab-cluster/pictures/describe.ts';
-import type { Box } from '../../lab-cluster/pictures/layout-types.ts';
+import type { Box, Point } from '../../lab-cluster/pictures/layout-types.ts';
 import { FOOT_HEIGHT } from '../../lab-cluster/pictures/legend/assumed-foot.ts';
-import { partAtPoint } from '../../lab-cluster/pictures/paint/lit-fields.ts';
+import { lineAtPoint, partAtPoint } from '../../lab-cluster/pictures/paint/lit-fields.ts';
 import type { Part, Scene } from '../../lab-cluster/pictures/paint/scene.ts';
 import { reducedMotion, ViewElement } from '../elements/view-element.ts';
+import type { PickedObject } from '../extension-api.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { withToggled, zoomed } from '../store/drawing-choices.ts';
 import { plannedProblems } from '../store/draft-diagram.ts';
@@ -152,20 +153,44 @@ export class ApplicationElement extends ViewElement {
     const problem = data?.['problem'] ?? part?.problem;
     if (data?.['fold'] !== undefined) this.#fold(data['fold']);
     else if (problem !== undefined) this.#show(problem);
-    else return;
+    else return this.#pickLine(event);
     event.stopPropagation();
   };
 
   /** A click on a label, an image or a port marks that line of the manifest. */
   #pickField(event: MouseEvent, object: string | undefined): void {
     const card = this.#layer.partAt(event.target);
-    const toLayout = (this.#root as SVGSVGElement | undefined)?.getScreenCTM?.()?.inverse();
-    if (object === undefined || card === undefined || toLayout === undefined) return;
-    const part = partAtPoint(card, new DOMPoint(event.clientX, event.clientY).matrixTransform(toLayout));
-    if (part === undefined) return;
+    const point = this.#pointOf(event);
+    const part = card && point && partAtPoint(card, point);
+    if (object !== undefined && part !== undefined) this.#pick(event, { object, part });
+  }
+
+  /** A click on a line marks the lines of the manifest that make this link. */
+  #pickLine(event: MouseEvent): void {
+    const [drawing, point] = [this.#drawing, this.#pointOf(event)];
+    // After a drag, the paper itself gets the click.
+    if (drawing === undefined || point === undefined || event.target === this.paper) return;
+    const { diagram } = drawing.scene;
+    const line = lineAtPoint(drawing.parts, diagram, point);
+    const to = diagram.cards.find(({ key }) => key === line?.to);
+    if (line === undefined || to === undefined) return;
+    // Outside and an ingress controller don't name what they lead to. That object asks for the line itself.
+    const isAskedFor = line.role === 'enters' || (line.role === 'routes' && to.role === 'route');
+    this.#pick(
+      event,
+      isAskedFor ? { object: line.to } : { object: line.from, linkTo: { kind: to.kind, name: to.name } },
+    );
+  }
+
+  #pick(event: MouseEvent, { object, ...detail }: PickedObject): void {
     event.stopPropagation();
     this.conductor.replays.endIntroduction();
-    this.conductor.pickObject(object, part);
+    this.conductor.pickObject(object, detail);
+  }
+
+  #pointOf({ clientX, clientY }: MouseEvent): Point | undefined {
+    const toLayout = (this.#root as SVGSVGElement | undefined)?.getScreenCTM?.()?.inverse();
+    return toLayout && new DOMPoint(clientX, clientY).matrixTransform(toLayout);
   }
 
   #show(note: string): void {

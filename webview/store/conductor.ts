@@ -1,7 +1,7 @@
 // What the user can do in the view. Each action either changes the state, or goes to the part that owns it.
 import type { Analogy, Micros, PacketOrder, PastRequest, SpanId } from '../../lab-cluster/index.ts';
 import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
-import type { PicturePart, Problem as Note } from '../../lab-cluster/pictures/diagram-types.ts';
+import type { Problem as Note } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
 import type { DraftAction, FaultWish, ObjectCommand, ResultAction, Tab } from '../protocol.ts';
 import type { Selection } from '../subjects/registry.ts';
@@ -13,6 +13,7 @@ import { type Fail, failIn } from './failure.ts';
 import { FieldLines } from './field-lines.ts';
 import { FilmLink } from './film-link.ts';
 import { bookmark, continueFromHere, goToBookmark, type History } from './history.ts';
+import type { PickedObject } from '../extension-api.ts';
 import type { HostLink } from './host-link.ts';
 import { isOpen, type LevelKind, levelOf } from './levels.ts';
 import type { EditorOperation, Operation, Repair } from './operation.ts';
@@ -111,11 +112,11 @@ export class Conductor implements UserActions {
   readonly actOnDraft = (action: DraftAction): void => this.#host.extension.actOnDraft({ action });
 
   /** The user selected it in a picture, so the tree and the editor follow. */
-  readonly pickObject = (object: string, part?: PicturePart): void => {
+  readonly pickObject = (object: string, detail: Omit<PickedObject, 'object'> = {}): void => {
     // Outside has a card, but is no object.
     if (object === 'outside') return;
     this.selectObject(object);
-    this.#host.extension.noteSelection({ object, ...(part && { part }) });
+    this.#host.extension.noteSelection({ object, ...detail });
   };
 
   readonly goToStep = (step: number): void => this.replays.goToStep(step);

@@ -44,3 +44,16 @@ test('the card explains the line under the cursor, and leads to the replay that 
   await auditState(tab, 'lines/notes');
   expect(tab.errors).toEqual([]);
 });
+
+test('a click on a line of the picture marks the lines that make the link', async ({ openPage }) => {
+  const tab = await ready(openPage('#/playground', { viewport: { width: 1366, height: 768 } }));
+  const link = tab.cluster.locator('[data-part^="line "]', { hasText: 'web selects web' }).locator('path').first();
+  const position = await link.evaluate((path: SVGPathElement) => {
+    const toScreen = path.getScreenCTM() ?? undefined;
+    const { x, y } = path.getPointAtLength(path.getTotalLength() / 2).matrixTransform(toScreen);
+    const picture = path.ownerSVGElement?.getBoundingClientRect() ?? { x: 0, y: 0 };
+    return { x: x - picture.x, y: y - picture.y };
+  });
+  await tab.cluster.getByRole('application', { name: 'Application picture' }).click({ position });
+  await expect(tab.editor.locator('.cm-line[style]')).toHaveText([/app: web/, /targetPort/]);
+});

@@ -1,7 +1,7 @@
 // Explains the lines of manifest files with the table of fields. Pure.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../clients/kubectl/values.ts';
-import type { PicturePart } from '../../pictures/diagram-types.ts';
+import type { LinkTarget, PicturePart } from '../../pictures/diagram-types.ts';
 import { createApplication } from '../application/application.ts';
 import type { ObjectName } from '../application/model-types.ts';
 import type { FieldPath } from '../validation/field-ranges.ts';
@@ -79,10 +79,9 @@ export class ExplainedFiles {
   }
 
   /** The lines of the manifest at the offset that a part of its card shows. */
-  linesShownBy(file: string, offset: number, part: PicturePart): readonly number[] {
-    const shown = this.#valuesAt(file, offset).filter(
-      // Many fields shape the pods, but the picture shows only how many there are.
-      ({ field }) => field.part === part && (part !== 'pods' || POD_COUNTS.has(field.path.join('.'))),
+  linesShownBy(file: string, offset: number, part: PicturePart | LinkTarget): readonly number[] {
+    const shown = this.#valuesAt(file, offset).filter(({ field, value }) =>
+      typeof part === 'string' ? isShownBy(field, part) : leadsTo(field, value, part),
     );
     return [...new Set(shown.map(({ field }) => field.line))];
   }
@@ -191,4 +190,17 @@ function nameOf({ kind, metadata: { namespace, name } }: KubeObject): ObjectName
 /** A user's value must not end a comment, or control a terminal. YAML 1.1 also breaks lines at U+2028 and U+2029. */
 function oneLine(sentence: string): string {
   return sentence.replace(/[\p{C}\p{Zl}\p{Zp}]+/gu, ' ');
+}
+
+/** Many fields shape the pods, but the picture shows only how many there are. */
+function isShownBy({ part, path }: ExplainedField, clicked: PicturePart): boolean {
+  return part === clicked && (part !== 'pods' || POD_COUNTS.has(path.join('.')));
+}
+
+/** An address in a variable has no partner, and neither has a reference to an object that no file has. */
+function leadsTo({ part, path, partners }: ExplainedField, value: unknown, { kind, name }: LinkTarget): boolean {
+  if (path[0] === 'metadata') return false;
+  if (partners.length > 0) return partners.some(({ object }) => object.kind === kind && object.name === name);
+  const mayName = part === 'line' || (kind === 'Service' && path.at(-1) === 'value');
+  return mayName && typeof value === 'string' && (value === name || value.split(/[^a-z\d-]/).includes(name));
 }

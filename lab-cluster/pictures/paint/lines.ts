@@ -235,7 +235,11 @@ function paintLine(situation: Situation, shown: ShownLine): Part {
     },
   );
   pen.solids.push(...[trunk, ...branches.map(({ path }) => path)].flatMap((path) => boxesAlong(path, 1)));
-  return pen.part({ key: `line ${line.key}`, role: 'line' });
+  return pen.part({ key: linePartKey(line.key), role: 'line' });
+}
+
+export function linePartKey(lineKey: string): string {
+  return `line ${lineKey}`;
 }
 
 export function failsAlways({ traffic }: Situation, line: Line): boolean {

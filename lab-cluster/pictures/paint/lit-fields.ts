@@ -1,9 +1,9 @@
 // Lights the parts of the picture that show one line of a manifest, and finds the part that the user has clicked.
-import type { PicturePart } from '../diagram-types.ts';
+import type { Diagram, Line, PicturePart } from '../diagram-types.ts';
 import { grown, overlaps } from '../layout/boxes.ts';
 import type { Box, Point } from '../layout-types.ts';
 import { boxAt, rounded } from './geometry.ts';
-import type { ShownLine } from './lines.ts';
+import { linePartKey, type ShownLine } from './lines.ts';
 import { Pen } from './pen.ts';
 import type { LitField, Part } from './scene.ts';
 import type { Situation } from './situation.ts';
@@ -50,4 +50,11 @@ function boxesOf({ object, part }: LitField, cards: readonly Part[]): readonly B
 export function partAtPoint({ fields = [] }: Part, { x, y }: Point): PicturePart | undefined {
   const hit = fields.filter(({ box }) => overlaps(grown(box, MARGIN), boxAt(x, y, 1, 1)));
   return hit.toSorted((one, other) => one.box.width - other.box.width)[0]?.part;
+}
+
+/** Where lines share a trunk, the one on top counts. */
+export function lineAtPoint(parts: readonly Part[], { lines }: Diagram, { x, y }: Point): Line | undefined {
+  const reach = grown(boxAt(x, y, 1, 1), MARGIN);
+  const hit = parts.findLast(({ role, solids }) => role === 'line' && solids.some((box) => overlaps(box, reach)));
+  return hit && lines.find(({ key }) => linePartKey(key) === hit.key);
 }
