@@ -1,5 +1,6 @@
 // Tests Explain This File.
 import { expect, test } from 'vitest';
+import { vscode } from '../vscode.ts';
 import { deploymentText, serviceText } from '../test/manifests.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import { hides } from '../test/stand-in/secrets.ts';
@@ -27,6 +28,21 @@ test('the notes are off until the user asks, follow the typing, and never change
     expect(notesOf(user)).toContain('6: Run no pods for now.');
     await user.runs('explainFile');
     expect(notesOf(user)).toEqual([]);
+  }));
+
+test('a note gets an ellipsis in a narrow editor, and loses it when the editor grows', () =>
+  withUser({ hasCluster: false, files }, async (user) => {
+    const resize = async (sizes: readonly number[]): Promise<void> => {
+      const grid = { orientation: 0, groups: sizes.map((size) => ({ size })) };
+      await user.does('drags a sash', () => vscode.commands.executeCommand('vscode.setEditorLayout', grid));
+      await user.waits(1);
+    };
+    await user.opens('web.yaml');
+    await user.runs('explainFile');
+    await resize([1, 1]);
+    expect(notesOf(user)).toContainEqual(expect.stringMatching(/^6: Keep 3 pods.*…$/));
+    await resize([9, 1]);
+    expect(notesOf(user)).toContain('6: Keep 3 pods running. If one goes, start another.');
   }));
 
 test('each file has its own switch, and a file without manifests says why it has none', () =>

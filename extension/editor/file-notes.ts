@@ -9,8 +9,13 @@ import { textOf } from '../lab/errors.ts';
 import { plainMarkdown } from './field-hover.ts';
 import { menuPaths } from './manifest-keys.ts';
 
-/** VS Code doesn't say how wide an editor is, so a longer note is cut, and its hover has the rest. */
-const MAX_SHOWN_LENGTH = 110;
+/** VS Code has no event for a new width of an editor. */
+const WIDTH_CHECK_MS = 500;
+/** The line numbers, the folding marks and the scroll bar; and the minimap at its widest. */
+const MARGINS_PX = { always: 84, minimap: 120 };
+/** In the usual fonts of editors, a character is this much of the font's size wide. */
+const CHARACTER_SHARE = 0.602;
+const MIN_SHOWN_LENGTH = 12;
 const SAVED_FILES = 'kubelab.explainedFiles';
 
 export class FileNotes implements vscode.Disposable {
@@ -19,6 +24,8 @@ export class FileNotes implements vscode.Disposable {
   readonly #files = new Set<string>();
   /** They exist only while a file has its notes switched on. */
   #active: { readonly type: vscode.TextEditorDecorationType; readonly subscriptions: vscode.Disposable } | undefined;
+  /** How many characters each visible editor had room for when its notes were cut. */
+  #lengths = '';
   #isWorking = false;
   #isOutdated = false;
 
@@ -64,6 +71,7 @@ export class FileNotes implements vscode.Disposable {
   #activate(): { type: vscode.TextEditorDecorationType; subscriptions: vscode.Disposable } {
     const { manifests, secrecy, warnings, lab } = this.#app();
     const refresh = (): void => void this.#refresh();
+    const timer = setInterval(() => void this.#followWidths(), WIDTH_CHECK_MS);
     return {
       type: vscode.window.createTextEditorDecorationType({
         after: { color: new vscode.ThemeColor('descriptionForeground') },
@@ -78,8 +86,25 @@ export class FileNotes implements vscode.Disposable {
         warnings.keepCurrent(refresh),
         secrecy.onChange(refresh),
         vscode.window.onDidChangeVisibleTextEditors(refresh),
+        { dispose: () => clearInterval(timer) },
       ),
     };
+  }
+
+  async #followWidths(): Promise<void> {
+    const editors = vscode.window.visibleTextEditors.filter(({ document }) => this.#files.has(String(document.uri)));
+    const lengths = String(await Promise.all(editors.map((editor) => this.#lineLengthIn(editor))));
+    if (lengths === this.#lengths) return;
+    this.#lengths = lengths;
+    await this.#refresh();
+  }
+
+  async #lineLengthIn({ viewColumn, document }: vscode.TextEditor): Promise<number> {
+    const widthPx = viewColumn && (await this.#app().layout().widthOf(viewColumn));
+    if (widthPx === undefined) return Number.POSITIVE_INFINITY;
+    const settings = vscode.workspace.getConfiguration('editor', document);
+    const minimapPx = settings.get('minimap.enabled', true) ? Math.min(MARGINS_PX.minimap, widthPx / 8) : 0;
+    return Math.floor((widthPx - MARGINS_PX.always - minimapPx) / (settings.get('fontSize', 14) * CHARACTER_SHARE));
   }
 
   /** One request runs at a time, so fast typing can't pile them up. */
@@ -106,13 +131,19 @@ export class FileNotes implements vscode.Disposable {
     const text = this.#files.has(String(document.uri)) ? document.getText() : '';
     const isRead = text !== '' && text.length <= maxCheckedCharacters && this.#active !== undefined;
     const notes = isRead ? await reader.call('notes', { file: document.uri.toString(), text }) : [];
+    const lineLength = notes.length > 0 ? await this.#lineLengthIn(editor) : 0;
     // After an edit, the next reading asks again.
     if (document.version !== version || this.#active === undefined) return;
-    editor.setDecorations(this.#active.type, decorationsOf(document, secrecy.shown('explanations', notes) ?? []));
+    const shown = secrecy.shown('explanations', notes) ?? [];
+    editor.setDecorations(this.#active.type, decorationsOf(document, shown, lineLength));
   }
 }
 
-function decorationsOf(document: vscode.TextDocument, notes: readonly LineNote[]): vscode.DecorationOptions[] {
+function decorationsOf(
+  document: vscode.TextDocument,
+  notes: readonly LineNote[],
+  lineLength: number,
+): vscode.DecorationOptions[] {
   const placed = notes.flatMap(({ line, note }) =>
     line <= document.lineCount ? [{ note, end: document.lineAt(line - 1).range.end }] : [],
   );
@@ -122,13 +153,15 @@ function decorationsOf(document: vscode.TextDocument, notes: readonly LineNote[]
     hoverMessage: new vscode.MarkdownString(plainMarkdown(note)),
     renderOptions: {
       after: {
-        contentText: shortened(note),
+        contentText: shortened(note, lineLength - end.character - gapAfter(end.character)),
         margin: `0 0 0 ${gapAfter(end.character)}ch`,
       },
     },
   }));
 }
 
-function shortened(note: string): string {
-  return note.length > MAX_SHOWN_LENGTH ? `${note.slice(0, MAX_SHOWN_LENGTH).trimEnd()}…` : note;
+/** VS Code would cut a note off without a sign. Its hover has the rest. */
+function shortened(note: string, room: number): string {
+  const length = Math.max(MIN_SHOWN_LENGTH, room);
+  return note.length > length ? `${note.slice(0, length - 1).trimEnd()}…` : note;
 }

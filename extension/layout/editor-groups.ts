@@ -27,6 +27,14 @@ export function totalPx(parts: readonly GridPart[] = []): number {
   return parts.reduce((sum, { size }) => sum + size, 0);
 }
 
+/** The width of each group, in the order of their columns. A grid of only rows doesn't tell its width. */
+export function widthsOf({ orientation, groups }: Grid, widthPx?: number): readonly (number | undefined)[] {
+  return groups.flatMap(({ size, groups: inner }) => {
+    const ownPx = orientation === 0 ? size : widthPx;
+    return inner === undefined ? [ownPx] : widthsOf({ orientation: orientation === 0 ? 1 : 0, groups: inner }, ownPx);
+  });
+}
+
 export function workbench(action: string): Thenable<unknown> {
   return vscode.commands.executeCommand(`workbench.action.${action}`);
 }

@@ -7,7 +7,7 @@ import type { ClusterView } from '../cluster-panel/cluster-view.ts';
 import { vscode } from '../vscode.ts';
 import { closeBar, closeSideBars, measureArea, reopenBars, SIDE_BARS } from './editor-area.ts';
 import type { Columns } from './editor-columns.ts';
-import { fromLeftToRight, type Grid, inGroup, readGrid, setGrid, workbench } from './editor-groups.ts';
+import { fromLeftToRight, type Grid, inGroup, readGrid, setGrid, widthsOf, workbench } from './editor-groups.ts';
 import type { GuidingPage, Layout, Scene } from './layout.ts';
 import { hasMaximisedGroup, maximise, unmaximise, usualGrid } from './maximised-group.ts';
 import { NotesRoom } from './notes-room.ts';
@@ -214,6 +214,10 @@ export class EditorLayout implements Layout {
     return this.#inTurn(async () => {
       if (this.#saved === undefined) await (isWide ? this.#notesRoom.widen() : this.#notesRoom.release());
     });
+  }
+
+  async widthOf(column: vscode.ViewColumn): Promise<number | undefined> {
+    return widthsOf(await readGrid())[column - 1];
   }
 
   enlargePicture(isLarge: boolean): void {

@@ -57,6 +57,8 @@ export interface Layout extends vscode.Disposable {
   widenHome(widthPx: number): Promise<void>;
   /** Makes room for the notes of a file beside the cluster view, or gives it back. A scene keeps its own layout. */
   widenFiles(isWide: boolean): Promise<void>;
+  /** In pixels. Undefined if the editors of this host cut a note themselves. */
+  widthOf(column: vscode.ViewColumn): Promise<number | undefined>;
   /** Gives the cluster view the room of all areas while a film plays, unless the learner is typing. */
   enlargePicture(isLarge: boolean): void;
   /** Brings a milestone's files to the front, if they share their column with the cluster view. */

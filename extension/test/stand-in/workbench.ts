@@ -167,7 +167,7 @@ export class Workbench {
   #configuration(prefix: string): object {
     const { user, workspace } = this.settings;
     return {
-      get: (name: string) => workspace.get(prefix + name) ?? user.get(prefix + name),
+      get: (name: string, usual?: unknown) => workspace.get(prefix + name) ?? user.get(prefix + name) ?? usual,
       inspect: (name: string) => ({
         globalValue: user.get(prefix + name),
         workspaceValue: workspace.get(prefix + name),

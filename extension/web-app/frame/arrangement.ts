@@ -44,6 +44,7 @@ function createLayout({ terminals }: CourseServices, places: Places): Layout {
     widenHome: () => Promise.resolve(),
     // The playground's editor is wide already.
     widenFiles: () => Promise.resolve(),
+    widthOf: () => Promise.resolve(undefined),
     enlargePicture: (isLarge) => places.enlargePicture(isLarge),
     uncoverFiles: () => places.uncoverFiles(),
     foldTerminal: (isFolded) => places.foldTerminal(isFolded),
