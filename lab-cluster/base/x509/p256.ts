@@ -7,6 +7,10 @@ import { type Bytes, latin } from './der.ts';
 const SIZE = 32;
 /** The order of the curve. */
 const N = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n;
+const USES_WITHOUT_TABLE = 6;
+const TABLE_WINDOW = 5;
+
+let uses = 0;
 
 export interface Point {
   readonly x: bigint;
@@ -56,8 +60,10 @@ export function verify(message: Bytes, { r, s }: Signature, key: Point): boolean
   return curve().verify(signature, Uint8Array.from(message), Uint8Array.from(pointBytes(key)), { lowS: false });
 }
 
-/** Switches off the library's table of multiples. Filling it takes longer than a cluster's few signatures. */
+/** Filling the library's table of multiples takes as long as a few signatures, and most clusters need no more. */
 function curve(): typeof p256 {
-  p256.Point.BASE.precompute(1);
+  if (uses === 0) p256.Point.BASE.precompute(1);
+  if (uses === USES_WITHOUT_TABLE) p256.Point.BASE.precompute(TABLE_WINDOW);
+  uses += 1;
   return p256;
 }

@@ -3,6 +3,7 @@
 // simulated clusters. Creating a key takes a few tenths of a second, so callers create one only when they need a
 // signature.
 import { sha256Of } from '../text/digest.ts';
+import { remembered } from '../text/remembered.ts';
 import { bigOf, bytesOf, inverse, modulo, power } from './big-bytes.ts';
 import { bitString, type Bytes, integer, latin, oid, sequence, write } from './der.ts';
 
@@ -25,8 +26,15 @@ export interface RsaKey {
   readonly qInverse: bigint;
 }
 
+/** A cluster needs its key for tokens twice: as a file, and to sign. */
+const usualKeyFrom = remembered((text) => derivedKey(text, SIZE * 8));
+
 /** `bits` is a multiple of 16. */
 export function rsaKeyFrom(text: string, bits = SIZE * 8): RsaKey {
+  return bits === SIZE * 8 ? usualKeyFrom(text) : derivedKey(text, bits);
+}
+
+function derivedKey(text: string, bits: number): RsaKey {
   const p = primeFrom(`${text} p`, bits / 16);
   const q = primeFrom(`${text} q`, bits / 16);
   return {

@@ -157,7 +157,7 @@ describe('the certificate authority', () => {
 describe('RSA', () => {
   it('derives keys from a text, and Node accepts the signatures', () => {
     const key = rsaKeyFrom('a');
-    expect(rsaKeyFrom('a')).toEqual(key);
+    expect(rsaKeyFrom('a', 512)).toEqual(rsaKeyFrom('a', 512));
     expect(key.modulus.toString(2)).toHaveLength(2048);
     const message = [...Buffer.from('hello')];
     const signature = rsaSign(message, key);

@@ -7,6 +7,7 @@ import { slot } from '../../../base/sim/machine.ts';
 import type { Now, Sim } from '../../../base/sim/sim.ts';
 import { sha256Of } from '../../../base/text/digest.ts';
 import { latin } from '../../../base/x509/der.ts';
+import { remembered } from '../../../base/text/remembered.ts';
 import { modulusBytes, type RsaKey, rsaKeyFrom, rsaPublicKeyDer, rsaSign, rsaVerify } from '../../../base/x509/rsa.ts';
 import { base64Of, bytesOfBase64 } from '../../../base/text/base64.ts';
 import { base64Url, fromBase64Url } from '../../../base/text/base64url.ts';
@@ -136,19 +137,10 @@ interface SigningKey {
   readonly id: string;
 }
 
-const MAX_CACHED_KEYS = 20;
-const signingKeys = new Map<string, SigningKey>();
-
-/** Cached, because computing a key is slow. */
-function signingKey(text: string): SigningKey {
-  let made = signingKeys.get(text);
-  if (made === undefined) {
-    const rsa = rsaKeyFrom(text);
-    if (signingKeys.size >= MAX_CACHED_KEYS) signingKeys.clear();
-    signingKeys.set(text, (made = { rsa, id: urlSafe([...sha256Of(rsaPublicKeyDer(rsa))]) }));
-  }
-  return made;
-}
+const signingKey = remembered((text): SigningKey => {
+  const rsa = rsaKeyFrom(text);
+  return { rsa, id: urlSafe([...sha256Of(rsaPublicKeyDer(rsa))]) };
+});
 
 function urlSafe(bytes: readonly number[]): string {
   return base64Of(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
