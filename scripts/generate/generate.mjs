@@ -5,3 +5,4 @@ import './downloads.mjs';
 import './images.mjs';
 import './known-kinds.mjs';
 import './python.mjs';
+import './stored-starts.mjs';

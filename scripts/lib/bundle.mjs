@@ -32,11 +32,15 @@ export async function bundleForNode(entry, checkout = root) {
 
 /**
  * Commit 4d571cf, which the benchmarks compare with, has them in `lab-cluster/bench/` and their fixtures in
- * `lab-cluster/testing/`.
+ * `lab-cluster/testing/`. Commit 7dcde67c6 calls the CLI's folder `command`.
  */
 function placedIn(checkout, entry, contents) {
   const earlier = path.join(checkout, 'lab-cluster/bench');
-  if (!existsSync(earlier)) return { contents, resolveDir: path.dirname(path.join(checkout, entry)) };
+  const hasCli = existsSync(path.join(checkout, 'lab-cluster/cli'));
+  if (!existsSync(earlier)) {
+    const resolveDir = path.dirname(path.join(checkout, entry));
+    return { contents: hasCli ? contents : contents.replaceAll('/cli/', '/command/'), resolveDir };
+  }
   return {
     contents: contents.replaceAll("'../../", "'../").replaceAll("'../fixtures/", "'../testing/"),
     resolveDir: earlier,

@@ -8,6 +8,7 @@ const GROUPS = {
     'release/package': 'builds dist/kubelab.vsix, and can test the installed packages',
     'generate/contributes': "writes package.json's commands and settings, and their pages in the manual",
     'generate/coverage': 'writes the table of what is simulated',
+    'record/record-starts': 'stores the states from which the later lessons of the path `build` start',
     'generate/pictures': 'redraws the screenshots in media/',
     'generate/walkthrough': "redraws the pictures of VS Code's walkthrough",
   },

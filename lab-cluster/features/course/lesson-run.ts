@@ -1,6 +1,6 @@
 // Does what a learner would do in a lesson, as fast as the cluster can run: makes the starting state, answers
-// questions, runs solutions. A lesson that `continues` another replays that one's solutions, so that every learner and
-// the grader get the same starting state.
+// questions, runs solutions. A lesson that `continues` another replays that one's solutions, or resumes their stored
+// result, so that every learner and the grader get the same starting state.
 import { createCluster } from '../../cluster/create-cluster.ts';
 import type { SavedDisk } from '../computer/saved-disk.ts';
 import { type ScriptResult, ScriptRunner, WORKSPACE } from '../computer/script-runner.ts';
@@ -13,6 +13,7 @@ import type { Lesson } from './lesson.ts';
 import { type Conduct, Progress, type ProgressOptions } from './progress.ts';
 import { loadMilestones } from './milestone/load-milestones.ts';
 import { isChecked } from './milestone/requirement.ts';
+import { beginsAfter, withStoredStart } from './stored-starts/stored-start.ts';
 import { givenCommands } from './submission.ts';
 import { WorkBudget } from './work-budget.ts';
 import { runnable } from './solution/runnable.ts';
@@ -45,11 +46,23 @@ export function optionsOf({
 
 /** A new cluster in the lesson's starting state. Throws an error if the lesson's `start` fails. */
 export function startHeadless(lesson: Lesson, files: Files = lesson.files, options?: ProgressOptions): LessonRun {
-  const cluster = createCluster({ ...optionsOf(lesson), ...historyLimits() });
-  const isUp = createBootCheck(cluster);
-  while (!isUp())
-    if (cluster.nowUs > bootLimitUs(cluster) || !cluster.step()) throw new Error('the cluster did not start');
+  const cluster = bootedWith(withStoredStart(lesson, { ...optionsOf(lesson), ...historyLimits() }));
   return prepare(lesson, cluster, files, options);
+}
+
+/** A new cluster in which all solutions have run, up to the last required one of this lesson. */
+export function solvedCluster(lesson: Lesson): Cluster {
+  const cluster = bootedWith({ ...optionsOf(lesson), ...historyLimits() });
+  solveRequiredTasks(lesson, cluster);
+  return cluster;
+}
+
+function bootedWith(options: ClusterOptions): Cluster {
+  const cluster = createCluster(options);
+  const isUp = createBootCheck(cluster);
+  const limitUs = cluster.nowUs + bootLimitUs(cluster);
+  while (!isUp()) if (cluster.nowUs > limitUs || !cluster.step()) throw new Error('the cluster did not start');
+  return cluster;
 }
 
 /**
@@ -86,6 +99,7 @@ function prepare(
   options: ProgressOptions = { solved: () => solvedRun(lesson) },
 ): LessonRun {
   if (lesson.continues === undefined) cluster.runUntil(ADD_ONS_READY_US);
+  else if (beginsAfter(lesson.continues, cluster.options)) finishResume(cluster);
   else solveRequiredTasks(lesson.continues, cluster);
   let disk: SavedDisk | undefined;
   if (lesson.start !== '') {
@@ -104,6 +118,12 @@ function prepare(
   const run = new LessonRun(new Progress(lesson, cluster, options), files);
   if (disk !== undefined) run.loadDisk(disk);
   return run;
+}
+
+/** What fails while the programs of a stored state start again is not the learner's doing. */
+function finishResume(cluster: Cluster): void {
+  cluster.runUntil(cluster.nowUs + ADD_ONS_READY_US);
+  cluster.parts.packets.requests.discountReload();
 }
 
 /** Leaves the cluster as a learner does who follows the solutions. */

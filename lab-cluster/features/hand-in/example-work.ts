@@ -14,7 +14,11 @@ export function exampleWork(folder: LessonFolder, learner: number): LessonWork {
   const lesson = lessonOf(folder);
   const mistakes = lesson.tasks.map(({ hints }) => hints.flatMap(({ mistake }) => mistake ?? []));
   const [hardest = []] = mistakes.toSorted((a, b) => b.length - a.length);
-  const { progress, options } = startedAt(lesson, 0, { calendarMs: FIRST_DATE_MS + learner * 60_000 });
+  const { progress, options } = startedAt(
+    lesson,
+    { type: 'start', task: 0 },
+    { calendarMs: FIRST_DATE_MS + learner * 60_000 },
+  );
   const recorder = new LessonRecorder(progress, options, { type: 'start', task: 0 });
   const run = new LessonRun(progress, lesson.files);
   for (const [index, { question }] of lesson.tasks.entries()) {

@@ -13,8 +13,9 @@ import type { Lesson } from '../course/lesson.ts';
 import { optionsOf, prepareAtTask, solvedRun } from '../course/lesson-run.ts';
 import { Progress } from '../course/progress.ts';
 import { loadAttempts } from '../course/saved-attempts.ts';
+import { withStoredStart } from '../course/stored-starts/stored-start.ts';
 import { learnerOptions } from './record/work-recorder.ts';
-import type { Run } from './work.ts';
+import type { Begin, Run } from './work.ts';
 
 export interface LessonCluster {
   readonly progress: Progress;
@@ -23,16 +24,21 @@ export interface LessonCluster {
 
 const RESTART_LIMIT_US = 30_000_000;
 
-export function startedAt(lesson: Lesson, task: number, own: Run['options'], files?: Lesson['files']): LessonCluster {
-  const options = withExactRelease<ClusterOptions>({
+export function startedAt(
+  lesson: Lesson,
+  begin: Begin & { readonly type: 'start' },
+  own: Run['options'],
+): LessonCluster {
+  const fresh = withExactRelease<ClusterOptions>({
     ...optionsOf(lesson),
     ...historyLimits(),
     ...learnerOptions(own),
     hasSharedKeys: true,
   });
+  const options = begin.isStored === true ? withStoredStart(lesson, fresh) : fresh;
   const cluster = createCluster(options);
   runAtMost(cluster, bootLimitUs(cluster), createBootCheck(cluster));
-  return { progress: prepareAtTask(lesson, cluster, task, files).progress, options };
+  return { progress: prepareAtTask(lesson, cluster, begin.task, begin.files).progress, options };
 }
 
 /** Follows `host/keeper.ts`. The faults come from the replayed cluster, so a file cannot leave them out. */

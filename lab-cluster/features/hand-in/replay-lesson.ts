@@ -100,7 +100,7 @@ class LessonReplay {
       this.#before = marksBefore(task, this.#tasks);
       this.#free.clear();
       this.#lastStart = index;
-      return startedAt(this.#lesson, task, options, begin.type === 'start' ? begin.files : undefined);
+      return startedAt(this.#lesson, { ...(begin.type === 'start' && begin), type: 'start', task }, options);
     }
     if (begin.type === 'reload') return reloaded(present, options);
     const { progress } = present;

@@ -56,9 +56,9 @@ export interface Run {
 export type Begin =
   /**
    * A new cluster, in which the solutions of the tasks before `task` have run. `files`: the learner's folder of a
-   * project.
+   * project. `isStored`: it resumed a stored state, and did not run the solutions of the earlier lessons.
    */
-  | { readonly type: 'start'; readonly task: number; readonly files?: LessonFolder }
+  | { readonly type: 'start'; readonly task: number; readonly files?: LessonFolder; readonly isStored?: true }
   /** The history of an earlier run up to `from`, where its cluster had this number of inputs. */
   | { readonly type: 'rewind'; readonly run: number; readonly inputs: number }
   /** The cluster of the run before was saved at its end, and started again. */

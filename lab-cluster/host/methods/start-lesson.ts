@@ -183,11 +183,12 @@ async function startAtTask(
   }: { readonly earlier?: LessonRecording | undefined; readonly learners: LessonFolder | undefined },
 ): Promise<StartedLesson> {
   const wanted = optionsIn(lesson, options);
+  const begin = { type: 'start', task, ...(learners && { files: learners }) } as const;
   let changed: Lesson['files'] = {};
   const follow = (run: LessonRun): void => {
     changed = run.changedFiles;
     lab.feature(LessonFeed).set(run.progress);
-    lab.feature(LessonFeed).record({ type: 'start', task, ...(learners && { files: learners }) }, earlier);
+    lab.feature(LessonFeed).record({ ...begin, ...(lab.options.resume && { isStored: true }) }, earlier);
     if (task > 0 || lesson.project) lab.feature(TerminalFeed).giveToLesson(run.disk);
   };
   const waiting = lab.feature(PreparedLesson).take({ lesson, task, options: wanted, learners });

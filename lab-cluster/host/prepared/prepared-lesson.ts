@@ -2,6 +2,7 @@
 // saved or served.
 import type { Lesson, LessonFolder } from '../../features/course/lesson.ts';
 import { ADD_ONS_READY_US, type LessonRun, prepareAtTask } from '../../features/course/lesson-run.ts';
+import { withStoredStart } from '../../features/course/stored-starts/stored-start.ts';
 import { bootLimitUs, type Cluster, type ClusterOptions, createBootCheck, createCluster } from '../../index.ts';
 import type { LabFeature } from '../lab-feature.ts';
 import type { Lab, WaitingCluster } from '../lab.ts';
@@ -46,22 +47,20 @@ export class PreparedLesson implements LabFeature {
   async prepare(order: LessonOrder): Promise<void> {
     const lab = this.#lab;
     if (this.#fitting(order, MAX_AGE_MS / 2) !== undefined) return;
-    const options = lab.clusterOptionsFor(order.options);
-    const preparation = {
-      key: this.#keyOf(order),
-      options,
-      createdMs: lab.platform.dateMs(),
-      steps: startingSteps(order, options),
-    };
+    const preparation = this.#begin(order);
     this.#preparation = preparation;
     while (this.#preparation === preparation && !advance(preparation)) await lab.letOthersRun();
   }
 
-  /** Undefined unless exactly this start was prepared. It completes a preparation that is still under way. */
+  /**
+   * Undefined unless exactly this start was prepared, or it resumes a stored state. It completes a preparation that is
+   * still under way.
+   */
   take(order: LessonOrder): WaitingLesson | undefined {
-    const preparation = this.#fitting(order, MAX_AGE_MS);
+    const prepared = this.#fitting(order, MAX_AGE_MS);
+    const preparation = prepared ?? this.#begin(order);
     this.#preparation = undefined;
-    if (preparation === undefined) return undefined;
+    if (prepared === undefined && preparation.options.resume === undefined) return undefined;
     while (!advance(preparation));
     const { run, options, createdMs } = preparation;
     return run && { run, cluster: run.progress.cluster, options, createdMs };
@@ -69,6 +68,12 @@ export class PreparedLesson implements LabFeature {
 
   beforeStart(): void {
     this.#preparation = undefined;
+  }
+
+  #begin(order: LessonOrder): Preparation {
+    const lab = this.#lab;
+    const options = withStoredStart(order.lesson, lab.clusterOptionsFor(order.options));
+    return { key: this.#keyOf(order), options, createdMs: lab.platform.dateMs(), steps: startingSteps(order, options) };
   }
 
   #fitting(order: LessonOrder, maxAgeMs: number): Preparation | undefined {
@@ -104,7 +109,7 @@ function* startingSteps({ lesson, task, learners }: LessonOrder, options: Cluste
 /** Returns whether the cluster has started. It pauses often, because Home's small cluster runs in the same worker. */
 function* boot(cluster: Cluster): Generator<undefined, boolean> {
   const isBooted = createBootCheck(cluster);
-  const limitUs = bootLimitUs(cluster);
+  const limitUs = cluster.nowUs + bootLimitUs(cluster);
   for (const isOver of [isBooted, () => (cluster.nextUs() ?? Infinity) > ADD_ONS_READY_US]) {
     while (!isOver()) {
       if (cluster.nowUs > Math.max(limitUs, ADD_ONS_READY_US) || !cluster.step()) return false;

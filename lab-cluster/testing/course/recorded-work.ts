@@ -16,7 +16,7 @@ const THINKING_MS = 12_000;
 export function recordedWork(source: WorkSource, lines: readonly string[], seed = 1): string {
   if ('folder' in source) {
     const lesson = lessonOf(source.folder);
-    const { progress, options } = startedAt(lesson, 0, { calendarMs: DATE_MS });
+    const { progress, options } = startedAt(lesson, { type: 'start', task: 0 }, { calendarMs: DATE_MS });
     const [recorder, run] = [
       new LessonRecorder(progress, options, { type: 'start', task: 0 }),
       new LessonRun(progress, lesson.files),

@@ -6,7 +6,7 @@ import { type LessonCluster, reloaded, startedAt } from '../../hand-in/lesson-cl
 import { LessonRun } from '../lesson-run.ts';
 import { type Loss, LossWatch } from './loss-watch.ts';
 
-const start = (name: string): LessonCluster => startedAt(courseLesson(name), 0, {});
+const start = (name: string): LessonCluster => startedAt(courseLesson(name), { type: 'start', task: 0 }, {});
 
 function lossAfter({ progress, options }: LessonCluster, script: string): Loss | undefined {
   const watch = new LossWatch(progress);
