@@ -1,5 +1,5 @@
-// `kubelab check` with `--kubeconfig` or `--context`: reads the objects of a served cluster, and checks the files
-// beside them.
+// Runs `kubelab check`. With `--kubeconfig` or `--context`, it reads the objects of a served cluster, and checks the
+// files beside them.
 import { collectionsAround, objectsInList } from '../manifests/validation/warnings/cluster-objects.ts';
 import { messageIn } from '../features/cluster-commands/questions.ts';
 import type { Output } from '../host/node/terminal-output.ts';
@@ -8,7 +8,13 @@ import type { CheckArguments } from './arguments.ts';
 import { check } from './check.ts';
 import { withServedCluster } from './served-cluster.ts';
 
-export function checkBesideCluster(args: CheckArguments, output: Output): Promise<0 | 1> {
+/** Returns the exit code. */
+export function runCheck(args: CheckArguments, output: Output): Promise<0 | 1> | 0 | 1 {
+  const namesCluster = args.kubeconfig !== undefined || args.context !== undefined;
+  return namesCluster ? checkBesideCluster(args, output) : check(args, output);
+}
+
+function checkBesideCluster(args: CheckArguments, output: Output): Promise<0 | 1> {
   return withServedCluster(args, output, async (askCluster, namespace) => {
     const lists: (readonly KubeObject[])[] = [];
     for (const collection of collectionsAround()) {

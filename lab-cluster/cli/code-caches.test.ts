@@ -10,6 +10,7 @@ test.each([
   ['try', 'try', 'report'],
   ['test app.yaml', 'test', 'report'],
   ['check app.yaml', 'check', 'report'],
+  ['help why is my pod pending', 'help', 'success'],
   ['run app.yaml', 'run', 'success'],
   ['run app.yaml --preset=kubeadm', 'program', 'success'],
   ['envtest --secure-port=1', 'program', 'success'],

@@ -4,7 +4,7 @@ import { accessSync, constants, mkdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 
 /** Compiled code loads sooner if there is less of it, so the commands that users wait for have files of their own. */
-export type CacheName = 'program' | 'run' | 'check' | 'try' | 'change' | 'test' | 'grade';
+export type CacheName = 'program' | 'run' | 'check' | 'help' | 'try' | 'change' | 'test' | 'grade';
 
 export interface CachePlan {
   readonly name: CacheName;
@@ -21,6 +21,7 @@ export function cachePlan([command = '', ...words]: readonly string[]): CachePla
   const has = (flag: string): boolean => words.some((word) => word.startsWith(flag));
   if (words.includes('--help') || words.includes('-h')) return { name: 'program', savesAfter: 'never', v8Flags: [] };
   if (command === 'check' && words.length > 0) return { name: 'check', savesAfter: 'report', v8Flags: [] };
+  if (command === 'help' && words.length > 0) return { name: 'help', savesAfter: 'success', v8Flags: [] };
   if (command === 'try') return { name: has('--from') ? 'change' : 'try', savesAfter: 'report', v8Flags: [] };
   if (command === 'grade' && has('--submission'))
     return { name: 'grade', savesAfter: 'success', v8Flags: ['--no-turbo-inlining'] };

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import type * as V8 from 'node:v8';
 import { cachePlan, reports, saveAtExit, userCacheFolder } from './code-caches.ts';
-import { loadProgram } from './load-program.ts';
+import { loadProgram, loadSmallProgram } from './load-program.ts';
 import { superviseServer } from './server-thread/supervise.ts';
 
 const words = process.argv.slice(2);
@@ -18,7 +18,8 @@ if (words[0] === 'serve') {
   reports.subscribe(() => (hasReport = true));
   const shouldSave = (exitCode: number): boolean =>
     savesAfter === 'report' ? hasReport : savesAfter === 'success' && exitCode === 0;
-  loadProgram(__dirname, {
+  const load = name === 'check' || name === 'help' ? loadSmallProgram : loadProgram;
+  load(__dirname, {
     cacheName: name,
     userFolder: userCacheFolder(__dirname, process.env),
     onUncached: saveAtExit(shouldSave),

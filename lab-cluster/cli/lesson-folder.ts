@@ -18,6 +18,7 @@ import {
 import { readSource } from '../manifests/validation/manifest-file.node.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { startOf } from './output-file.ts';
+import { packageFolder } from './package-folder.ts';
 
 export interface FolderContent {
   readonly files: LessonFolder;
@@ -149,9 +150,4 @@ function courseFolders(): ReadonlyMap<string, string> {
       readdirSync(list).map((name) => [name.replace(/^\d+-/, ''), path.join(list, name)] as const),
     ),
   );
-}
-
-/** The root of the installed package, or of the checkout. */
-export function packageFolder(): string {
-  return path.join(path.dirname(realpathSync(process.argv[1] ?? '.')), '../..');
 }

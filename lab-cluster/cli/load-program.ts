@@ -5,6 +5,7 @@ import path from 'node:path';
 import { runBundle, type SaveCache } from '../host/node/compiled-bundle.ts';
 import type { CacheName } from './code-caches.ts';
 import type * as Program from './program.ts';
+import type * as SmallProgram from './small-program.ts';
 
 /** These have a cache, too: the other commands, and the shell and servers of containers, which many clusters load. */
 const CACHED_PARTS = ['../serve/commands.cjs', '../unix/programs.cjs', '../unix/parser.cjs'];
@@ -20,10 +21,16 @@ interface Options {
 }
 
 /** `folder` has program.cjs and its caches. */
-export function loadProgram(
-  folder: string,
-  { cacheName = 'program', userFolder, onUncached }: Options = {},
-): typeof Program {
+export function loadProgram(folder: string, options: Options = {}): typeof Program {
+  return loadWithCaches(folder, 'program.cjs', options) as typeof Program;
+}
+
+export function loadSmallProgram(folder: string, options: Options): typeof SmallProgram {
+  return loadWithCaches(folder, 'small.cjs', options) as typeof SmallProgram;
+}
+
+function loadWithCaches(folder: string, program: string, options: Options): unknown {
+  const { cacheName = 'program', userFolder, onUncached } = options;
   // These commands run other code of the shared bundles than the others do.
   const hasOwnParts = cacheName !== 'program' && cacheName !== 'run';
   const loadBundle = (name: string, cache: string): unknown => {
@@ -44,7 +51,7 @@ export function loadProgram(
     if (saveCache !== undefined) onUncached?.((target = own) => saveCache(target));
     return exports;
   };
-  return loadBundle('program.cjs', cacheName) as typeof Program;
+  return loadBundle(program, cacheName);
 }
 
 /**

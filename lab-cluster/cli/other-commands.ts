@@ -1,8 +1,7 @@
 // Runs the commands that `kubelab run` does not need. They have a bundle of their own, so that it starts sooner.
 // The library needs the same host, so it is in this bundle too. So is the sequence diagram, which few runs draw.
 import type { Arguments } from './arguments.ts';
-import { check } from './check.ts';
-import { checkBesideCluster } from './check-cluster.ts';
+import { runCheck } from './check-cluster.ts';
 import { confirm } from './confirm.ts';
 import { draw } from './draw.ts';
 import { envtest } from './envtest/envtest.ts';
@@ -48,9 +47,7 @@ async function runOtherCommand(args: OtherArguments, output: Output, signals?: S
     case 'shell':
       return shell(args, output);
     case 'check':
-      return args.kubeconfig === undefined && args.context === undefined
-        ? check(args, output)
-        : checkBesideCluster(args, output);
+      return runCheck(args, output);
     case 'page':
       return buildPage(args, output);
     case 'manual':

@@ -5,7 +5,8 @@ import { decodeText, shownText } from '../base/text/file-text.ts';
 import { readBytes } from '../manifests/validation/manifest-file.node.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { LESSON_FILE, readPath } from '../index.ts';
-import { filesBelow, packageFolder } from './lesson-folder.ts';
+import { filesBelow } from './lesson-folder.ts';
+import { packageFolder } from './package-folder.ts';
 
 export function isPathFile(named: string): boolean {
   return named.endsWith('.path.yaml') || /(?:^|[/\\])paths[/\\](?!lesson\.yaml)[^/\\]+\.yaml$/.test(named);

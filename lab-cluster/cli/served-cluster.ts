@@ -9,7 +9,7 @@ import { LAB_PATH, type ServedMethod } from '../host/gateway.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
 import { type ClusterClient, openKubeconfig } from './kubeconfig-client.ts';
 import { kubectlFiles } from './kubeconfig-files.ts';
-import { packageFolder } from './lesson-folder.ts';
+import { packageFolder } from './package-folder.ts';
 import { checkOutput } from './output-file.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';

@@ -19,7 +19,7 @@ import { currentCommit, esbuildOptions, LARGE_PROGRAMS } from './esbuild-options
 import { duration, run } from '../lib/exec.mjs';
 import { readFlags } from '../lib/flags.mjs';
 import { writeGenerated } from '../lib/generated-file.mjs';
-import { writeManual } from '../lib/manual.mjs';
+import { SEARCH_INDEXES, writeManual, writeSearchIndexes } from '../lib/manual.mjs';
 import { bundledPackages, writeNotices } from '../lib/notices.mjs';
 import { QUICK_QUALITY, writePageKit } from '../lib/page-build.mjs';
 import { dist, out, root } from '../lib/paths.mjs';
@@ -72,7 +72,10 @@ if (isWanted('extension') && isWanted('command')) {
     built.filter(({ file, shipped }) => shipped || file.startsWith('serve/')).flatMap((bundle) => bundle.packages),
   );
 }
-if (isWanted('command')) await writePageKit(flags.small ? undefined : QUICK_QUALITY);
+if (isWanted('command')) {
+  await record.once(SEARCH_INDEXES, writeSearchIndexes);
+  await writePageKit(flags.small ? undefined : QUICK_QUALITY);
+}
 if (parts.length === 0 && !flags.dev) await record.once('serve/program.v8', saveCodeCache);
 
 async function build(bundle) {

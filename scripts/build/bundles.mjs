@@ -21,9 +21,9 @@ if (kind === 'manifests') require('./extension/editor/manifest-web-worker.ts');
 
 /**
  * Users get the `shipped` bundles in the extension or the web app. `shared` has the modules that a lazy bundle takes
- * from its program.
+ * from its program. The shared modules of a program's `rareParts` run only when such a part is loaded.
  * @type {{ entry: string, file: string, shipped: boolean, shared?: Set<string>, loaders?: { source: string }[],
- * options: object }[]}
+ * rareParts?: string[], options: object }[]}
  */
 const bundles = [
   // First, because the others provide the modules that they share.
@@ -87,6 +87,14 @@ const bundles = [
     entry: 'lab-cluster/cli/program.ts',
     file: 'serve/program.cjs',
     shipped: false,
+    options: { ...node, format: 'cjs' },
+  },
+  {
+    entry: 'lab-cluster/cli/small-program.ts',
+    file: 'serve/small.cjs',
+    shipped: false,
+    // It builds the images of a project, and shares all programs of a node.
+    rareParts: ['computer/docker.cjs'],
     options: { ...node, format: 'cjs' },
   },
   {

@@ -80,10 +80,11 @@ const compactStyles = {
 };
 
 /** @returns {import('esbuild').BuildOptions & { metafile: true }} */
-export function esbuildOptions({ entry, file, options }, { isDev, commit }) {
+export function esbuildOptions({ entry, file, options, rareParts = [] }, { isDev, commit }) {
+  const loaders = lazyBundles.map((part) => (rareParts.includes(part.file) ? part.rareLoader : part.loader));
   const usual =
     options.platform === 'node'
-      ? [sharedDescriptions, sharedManual, lateRegexEngine, ...lazyBundles.map(({ loader }) => loader)]
+      ? [sharedDescriptions, sharedManual, lateRegexEngine, ...loaders]
       : lazyInBrowsers.map(({ browserLoader }) => browserLoader);
   return {
     absWorkingDir: root,

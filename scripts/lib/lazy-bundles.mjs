@@ -55,6 +55,18 @@ export const lazyBundles = [
     ],
   }),
   lazyBundle({
+    what: 'The stored states of lessons',
+    entry: 'lab-cluster/features/course/stored-starts/generated/states.ts',
+    file: 'host/stored-starts.cjs',
+    loaders: [
+      {
+        source: 'lab-cluster/features/course/stored-starts/load-stored-states.ts',
+        load: 'loadStoredStates',
+        exported: 'storedStates',
+      },
+    ],
+  }),
+  lazyBundle({
     what: 'helm',
     entry: 'lab-cluster/clients/helm/helm.ts',
     file: 'helm/helm.cjs',
@@ -509,7 +521,7 @@ export const boxesOfView = lazyBundle({
 /**
  * `options` build the file, which exports a function that gets the shared modules. Without `ownModules`, it shares
  * none. `loader` is a plugin for the programs that load it. `browserLoader` is one for the extension in browsers, which
- * must await the part. `viewLoader` is one for a webview.
+ * must await the part. `viewLoader` is one for a webview, and `rareLoader` one for a program that seldom needs it.
  */
 function lazyBundle(part) {
   const {
@@ -577,8 +589,13 @@ function lazyBundle(part) {
     plugins: ownModules === undefined ? [] : [sharedModules],
     external,
   };
-  const [loader, browserLoader, viewLoader] = [loaderCode, browserLoaderCode, viewLoaderCode].map(loaderWith);
-  return { entry, file, options, loaders, loader, browserLoader, viewLoader, shared, shipped: !isOnlyForCommand };
+  const plugins = {
+    loader: loaderWith(loaderCode),
+    browserLoader: loaderWith(browserLoaderCode),
+    viewLoader: loaderWith(viewLoaderCode),
+    rareLoader: loaderWith(rareLoaderCode),
+  };
+  return { entry, file, options, loaders, ...plugins, shared, shipped: !isOnlyForCommand };
 }
 
 function fromRoot(module) {
@@ -617,8 +634,16 @@ function viewLoaderCode({ file }, names, modules) {
 }`;
 }
 
-function loaderCode({ what, file }, names, modules) {
-  const { imports, shared } = sharingCode(modules);
+function rareLoaderCode(part, names, modules) {
+  const entries = modules.map((module) => `${JSON.stringify(module)}: require(${JSON.stringify(fromRoot(module))})`);
+  return requiringCode(part, names, { imports: '', shared: `{ ${entries.join(', ')} }` });
+}
+
+function loaderCode(part, names, modules) {
+  return requiringCode(part, names, sharingCode(modules));
+}
+
+function requiringCode({ what, file }, names, { imports, shared }) {
   return `${imports}
 let loaded;
 export function ${names.load}() {

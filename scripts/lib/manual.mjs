@@ -1,5 +1,6 @@
 // Makes the manual of the packages from docs/: the contents, the pages without those on internals, and their pictures.
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
 import { transform } from 'esbuild';
 import { parse } from 'yaml';
@@ -8,6 +9,8 @@ import { writeGenerated } from './generated-file.mjs';
 import { dist, root } from './paths.mjs';
 import { searchedSteps } from './searched-steps.mjs';
 
+export const SEARCH_INDEXES = 'manual/indexes.json';
+const MANUAL = 'manual/manual.json';
 const PAGE = /^docs\/((?:learn|teach|use|reference)\/[\w-]+)\.md$/;
 const CONTENTS = 'docs/README.md';
 const QUESTIONS = 'walkthroughs/manual-questions.yaml';
@@ -28,12 +31,20 @@ export async function writeManual() {
   }
   for (const [file, name] of pictures)
     writeGenerated(file, `data:${mediaTypeOf(name)};base64,${readInRepository(`media/${name}`).toString('base64')}`);
-  writeGenerated(path.join(dist, 'manual/manual.json'), JSON.stringify(withTeaching(manual, answers)));
+  const hasChanged = writeGenerated(path.join(dist, MANUAL), JSON.stringify(withTeaching(manual, answers)));
+  if (hasChanged) rmSync(path.join(dist, SEARCH_INDEXES), { force: true });
   const examples = answers.map((answer) => [
     `answer/${answer.name}`,
     { title: answer.title, folder: exampleFolder(answer) },
   ]);
   writeGenerated(path.join(dist, 'manual/examples.json'), JSON.stringify(Object.fromEntries(examples)));
+}
+
+/** Call this after `writeManual`, and after the search is built. */
+export function writeSearchIndexes() {
+  const { help } = createRequire(import.meta.url)(path.join(dist, 'host/search.cjs'))({});
+  const manual = JSON.parse(readFileSync(path.join(dist, MANUAL), 'utf8'));
+  writeGenerated(path.join(dist, SEARCH_INDEXES), JSON.stringify(help.storedIndexesOf(manual)));
 }
 
 /** Adds the answers as pages. For the search, it adds the texts of the course, and the questions of the other pages. */

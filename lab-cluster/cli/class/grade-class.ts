@@ -10,7 +10,7 @@ import { packSession } from '../../host/node/disk/session-file.ts';
 import type { Output } from '../../host/node/terminal-output.ts';
 import { choiceIn, writeSession } from '../../index.ts';
 import type { GradeArguments } from '../course-arguments.ts';
-import { packageFolder } from '../lesson-folder.ts';
+import { packageFolder } from '../package-folder.ts';
 import { checkOutput, type OutputFile } from '../output-file.ts';
 import { refuseLinks } from '../refuse-links.ts';
 import { helperCount } from '../rehearsal/threads.ts';

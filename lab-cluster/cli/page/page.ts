@@ -6,13 +6,16 @@ import { courseIndexOf, type CourseLists, stepIdOf, stepsIn } from '../../featur
 import { MANUAL_FILE, type Manual, stepPage } from '../../features/manual/manual-types.ts';
 import type { Output } from '../../host/node/terminal-output.ts';
 import type { PageArguments } from '../course-arguments.ts';
-import { packageFolder } from '../lesson-folder.ts';
+import { packageFolder } from '../package-folder.ts';
 import { type PlacedLesson, readOwnCourse } from './own-course.ts';
 import { checkSiteFolder, type PageParts, SINGLE_FILE, siteFiles, writeSite } from './site.ts';
 import { expectedMessage } from '../../base/text/internal-error.ts';
 
 /** `scripts/lib/page-build.mjs` writes it. */
 const KIT = 'dist/serve/page-kit.json.br';
+
+/** Brotli's next qualities save a tenth of the file, but take up to eight times as long. */
+const QUALITY = 6;
 
 interface Kit extends PageParts {
   /** Further files of the page, which the package has for other commands. */
@@ -29,7 +32,7 @@ export function buildPage({ lessons, folder }: PageArguments, output: Output, ro
     const installed = kit.installed.map((file) => [file, readFileSync(path.join(root, file), 'utf8')] as const);
     const files = { ...kit.files, ...Object.fromEntries(installed) };
     const course = lessons === undefined ? undefined : withOwnCourse(files, lessons);
-    const site = siteFiles({ ...kit, files: course?.files ?? files });
+    const site = siteFiles({ ...kit, files: course?.files ?? files }, QUALITY);
     writeSite(folder, site);
     for (const line of course?.lines ?? []) output.out(line);
     const megabytes = ((site.get(SINGLE_FILE)?.length ?? 0) / 1e6).toFixed(1);

@@ -1,7 +1,7 @@
 // What `kubelab help` prints, in a real and in the simulated terminal: the contents, a page, or the hits for a
 // question.
 import { caveatOf, type Hit, type Manual, type ManualPage, NOTHING_FITS } from './manual-types.ts';
-import { createSearch, type Search } from './search.ts';
+import { createSearch, type Search, type StoredIndexes } from './search.ts';
 import { replaceLinks, sectionsOf } from './sections.ts';
 
 const MAX_HITS = 6;
@@ -14,12 +14,12 @@ interface Line {
   readonly isProse?: boolean;
 }
 
-export function manualLines(manual: Manual, query: string): readonly Line[] {
+export function manualLines(manual: Manual, query: string, indexes?: StoredIndexes): readonly Line[] {
   if (query === 'manual') return contentLines(manual);
   // A page's path in the repository works too.
   const [id, anchor] = query.replace(/^docs\/(.*)\.md/, '$1').split('#');
   const page = [...manual.pages, ...(manual.steps ?? [])].find((each) => each.id === id);
-  if (page === undefined) return hitLines(manual, query);
+  if (page === undefined) return hitLines(manual, query, indexes);
   const sections = sectionsOf(page);
   const start = Math.max(
     0,
@@ -77,8 +77,8 @@ function answerLines({ answer }: ManualPage): readonly Line[] {
   ];
 }
 
-function hitLines(manual: Manual, query: string): readonly Line[] {
-  const search = searches.get(manual) ?? createSearch(manual);
+function hitLines(manual: Manual, query: string, indexes: StoredIndexes | undefined): readonly Line[] {
+  const search = searches.get(manual) ?? createSearch(manual, indexes);
   searches.set(manual, search);
   const hits = search(query).slice(0, MAX_HITS);
   if (hits.length === 0)

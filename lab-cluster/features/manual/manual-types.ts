@@ -2,6 +2,8 @@
 
 /** Below the folder of the extension or of the npm package. */
 export const MANUAL_FILE = 'dist/manual/manual.json';
+/** The indexes of its search, for the CLI, which would otherwise build them for each question. */
+export const INDEXES_FILE = 'dist/manual/indexes.json';
 /** The title and the lesson's folder of each answer's example, by `answer/NAME`. */
 export const EXAMPLES_FILE = 'dist/manual/examples.json';
 

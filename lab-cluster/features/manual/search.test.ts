@@ -1,7 +1,7 @@
 // Tests the search on a small manual.
 import { expect, test } from 'vitest';
 import type { Manual } from './manual-types.ts';
-import { createSearch } from './search.ts';
+import { createSearch, storedIndexesOf } from './search.ts';
 
 const manual: Manual = {
   introduction: '',
@@ -91,4 +91,11 @@ test.each([
   ['--all', 'All allowed.'],
 ])('the flag %s wins over its words', (flag, rival) => {
   expect(winner(`what is ${flag}?`, rival, `Some commands of this long list also take \`${flag}\`.`)).toBe('answer');
+});
+
+test('stored indexes give the same hits as new ones', () => {
+  const stored = createSearch(manual, JSON.parse(JSON.stringify(storedIndexesOf(manual))));
+  const queries = manual.pages.flatMap(({ title }) => [title, title.slice(0, -1)]);
+  expect(queries.flatMap(search)).not.toEqual([]);
+  expect(queries.map(stored)).toEqual(queries.map(search));
 });

@@ -6,17 +6,25 @@ import { hitOf, namesOf, type Passage, passagesOf } from './passages.ts';
 import { flagsOf, formOf, isAboutProduct, namesKubernetes, type QueryForm, termsIn } from './search-words.ts';
 import { plainText } from './sections.ts';
 import { type Subject, subjectsOf } from './subjects.ts';
-import { indexOf, type Match, matchesOf, type TermIndex, totals } from './term-index.ts';
+import { indexOf, type Match, matchesOf, type StoredIndex, TermIndex, totals } from './term-index.ts';
 import { coverage, Vocabulary, type Wish } from './wishes.ts';
 import { flagsIn, phrasesIn, quoteIn, stemsOf, subjectFit } from './wording.ts';
 
 export type Search = (query: string) => readonly Hit[];
 
-interface Library {
+export type StoredIndexes = Readonly<Record<keyof Indexes, StoredIndex>>;
+
+interface Texts {
   readonly pages: readonly ManualPage[];
   readonly passages: readonly Passage[];
+}
+
+interface Indexes {
   readonly pageIndex: TermIndex;
   readonly passageIndex: TermIndex;
+}
+
+interface Library extends Texts, Indexes {
   readonly subjects: readonly Subject[];
   readonly vocabulary: Vocabulary;
 }
@@ -79,9 +87,16 @@ const MIN_COVERAGE = { product: 0.35, either: 0.52, titled: 0.62, passing: 0.85 
 const MIN_IN_TITLES = 0.25;
 const MOSTLY_IN_TITLE = 0.6;
 
-export function createSearch(manual: Manual): Search {
-  const steps = prepareSearch(manual);
-  for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
+/** With `stored`, which `storedIndexesOf` has made of the same manual, it is ready in half the time. */
+export function createSearch(manual: Manual, stored?: StoredIndexes): Search {
+  if (stored === undefined) return finished(prepareSearch(manual));
+  const indexes = { pageIndex: new TermIndex(stored.pageIndex), passageIndex: new TermIndex(stored.passageIndex) };
+  return searchIn(manual, { ...textsOf(manual), ...indexes });
+}
+
+export function storedIndexesOf(manual: Manual): StoredIndexes {
+  const { pageIndex, passageIndex } = finished(indexesOf(manual, textsOf(manual), new Map()));
+  return { pageIndex: pageIndex.toJSON(), passageIndex: passageIndex.toJSON() };
 }
 
 /** Builds the index in small steps. `actionWords`: further words for the actions, by their ids. */
@@ -89,8 +104,25 @@ export function* prepareSearch(
   manual: Manual,
   actionWords: ReadonlyMap<string, string> = new Map(),
 ): Generator<void, Search> {
-  const names = namesOf(manual);
+  const texts = textsOf(manual);
+  return searchIn(manual, { ...texts, ...(yield* indexesOf(manual, texts, actionWords)) });
+}
+
+function finished<Result>(steps: Generator<void, Result>): Result {
+  for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
+}
+
+function textsOf(manual: Manual): Texts {
   const pages = [...manual.pages, ...(manual.steps ?? [])];
+  return { pages, passages: pages.flatMap(passagesOf) };
+}
+
+function* indexesOf(
+  manual: Manual,
+  { pages, passages }: Texts,
+  actionWords: ReadonlyMap<string, string>,
+): Generator<void, Indexes> {
+  const names = namesOf(manual);
   const pageIndex = yield* indexOf(
     pages.map(({ id, title, markdown, asked }, at) => ({
       id: at,
@@ -99,7 +131,6 @@ export function* prepareSearch(
       text: plainText(markdown),
     })),
   );
-  const passages = pages.flatMap(passagesOf);
   const passageIndex = yield* indexOf(
     passages.map(({ page, section: { heading }, place, text, command }, id) => ({
       id,
@@ -108,18 +139,16 @@ export function* prepareSearch(
       text,
     })),
   );
+  return { pageIndex, passageIndex };
+}
+
+function searchIn(manual: Manual, indexed: Texts & Indexes): Search {
+  const { pages, passages, pageIndex } = indexed;
   const asked = pages.flatMap(questionsOf);
   const askedOfGuides = Object.values(manual.questions ?? {}).flat();
   const headings = new Set(passages.flatMap(({ page, section }) => [page.title, section.heading]));
   const vocabulary = new Vocabulary(pageIndex, asked.join('\n'), [...headings, ...askedOfGuides].join('\n'));
-  const library = {
-    pages,
-    passages,
-    pageIndex,
-    passageIndex,
-    subjects: subjectsOf(manual, passages, vocabulary),
-    vocabulary,
-  };
+  const library = { ...indexed, subjects: subjectsOf(manual, passages, vocabulary), vocabulary };
   return (text) => find(library, text.slice(0, MAX_QUERY_LENGTH).replace(COLOUR, ''));
 }
 

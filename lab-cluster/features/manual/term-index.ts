@@ -19,13 +19,30 @@ const BOOSTS = { title: 2.5, names: 1, text: 1 };
 /** The constants of the ranking function BM25+. */
 const BM25 = { saturation: 1.2, lengthShare: 0.85, floor: 0.5 };
 
+/** An index as JSON. For each field, it has the entries of `Field.uses` and `Field.lengths`. */
+export type StoredIndex = readonly {
+  readonly uses: readonly (readonly [term: string, ids: number[]])[];
+  readonly lengths: readonly number[];
+}[];
+
 /** Adding an entry only lists its terms. A query has few terms, so the scores are computed for those alone. */
 export class TermIndex {
-  size = 0;
-  readonly #fields = (['title', 'names', 'text'] as const).map((name) => new Field(name));
+  readonly #fields: readonly Field[];
 
+  constructor(stored: StoredIndex = []) {
+    this.#fields = (['title', 'names', 'text'] as const).map((name, at) => new Field(name, stored[at]));
+  }
+
+  get size(): number {
+    return this.#fields[0]?.lengths.length ?? 0;
+  }
+
+  toJSON(): StoredIndex {
+    return this.#fields.map(({ uses, lengths }) => ({ uses: [...uses], lengths }));
+  }
+
+  /** The ids must count up from 0. */
   add(entry: Entry): void {
-    this.size += 1;
     for (const field of this.#fields) field.add(entry);
   }
 
@@ -44,14 +61,17 @@ export class TermIndex {
 
 class Field {
   /** For each term, the id of an entry as often as the entry has it. */
-  readonly uses = new Map<string, number[]>();
-  readonly #name: keyof typeof BOOSTS;
+  readonly uses: Map<string, number[]>;
   /** The number of different terms, by id. */
-  readonly #lengths = new Map<number, number>();
-  #totalLength = 0;
+  readonly lengths: number[];
+  readonly #name: keyof typeof BOOSTS;
+  #totalLength: number;
 
-  constructor(name: keyof typeof BOOSTS) {
+  constructor(name: keyof typeof BOOSTS, { uses, lengths }: StoredIndex[number] = { uses: [], lengths: [] }) {
     this.#name = name;
+    this.uses = new Map(uses);
+    this.lengths = [...lengths];
+    this.#totalLength = lengths.reduce((sum, length) => sum + length, 0);
   }
 
   add(entry: Entry): void {
@@ -64,7 +84,7 @@ class Field {
         else ids.push(entry.id);
       }
     // An empty field counts too, or the few entries with names would all seem very long.
-    this.#lengths.set(entry.id, length + 1);
+    this.lengths.push(length + 1);
     this.#totalLength += length + 1;
   }
 
@@ -72,10 +92,10 @@ class Field {
     const { saturation, lengthShare, floor } = BM25;
     const counts = new Map<number, number>();
     for (const id of this.uses.get(term) ?? []) counts.set(id, (counts.get(id) ?? 0) + 1);
-    const rarity = Math.log((this.#lengths.size + 1) / (counts.size + 0.5));
-    const averageLength = this.#totalLength / this.#lengths.size;
+    const rarity = Math.log((this.lengths.length + 1) / (counts.size + 0.5));
+    const averageLength = this.#totalLength / this.lengths.length;
     return Array.from(counts, ([id, count]) => {
-      const damping = saturation * (1 - lengthShare + (lengthShare * (this.#lengths.get(id) ?? 0)) / averageLength);
+      const damping = saturation * (1 - lengthShare + (lengthShare * (this.lengths[id] ?? 0)) / averageLength);
       return { id, score: BOOSTS[this.#name] * rarity * (floor + (count * (saturation + 1)) / (count + damping)) };
     });
   }
