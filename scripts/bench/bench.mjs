@@ -40,6 +40,7 @@ import { measureVolumes } from './volumes.mjs';
 import { measureProblemReport } from './problem-report.mjs';
 import { measureProject } from './project.mjs';
 import { measureWarnings } from './warnings.mjs';
+import { measureWork } from './work.mjs';
 import { mustRun } from '../lib/exec.mjs';
 import { out } from '../lib/paths.mjs';
 import { printTable } from '../lib/table.mjs';
@@ -58,7 +59,7 @@ Measures this version of kubelab, and prints a table.
                   idle        a cluster without work
                   day         a virtual day of such a cluster, as fast as it can
                   traffic     50 requests a second to three pods: CPU time
-                  heap        48 virtual hours with traffic, a crash loop and a CronJob: the heap
+                  heap        a virtual week with traffic, a crash loop and a CronJob: the heap
                   presets     a whole kubelab run of the sample, with three presets
                   run         a whole kubelab run with 1,000 and 5,000 pods: CPU time and peak memory
                   releases    the start and 1,000 pods, on the default and the newest Kubernetes
@@ -91,6 +92,7 @@ Measures this version of kubelab, and prints a table.
                   references  Find All References and Rename among 1,000 objects
                   check       kubelab check of 1,200 objects, beside kubeconform and the version of --before
                   installed   a second kubelab try and test after an installation, beside the first or the version of --before
+                  work        check, help, page, What if, a late lesson and a large log, beside the version of --before
                   change      kubelab try --from beside kubelab try, and among 5 and 50 applications
                   typing      from a keystroke in a template to the problems of a small and a large chart
                   editor      the editor's checks of manifests
@@ -167,6 +169,7 @@ const parts = {
   references: () => measureReferences(),
   check: () => measureCheck({ quick, other }),
   installed: () => measureInstalled({ quick, other }),
+  work: () => measureWork({ quick, say, other }),
   change: () => measureChange({ quick, before: before && path.resolve(before) }),
   typing: () => measureChartTyping({ say }),
   // These need a browser and VS Code, so they are loaded only when they run.
