@@ -89,9 +89,8 @@ test('a correct readiness probe is not blamed for the requests that any rollout 
   const container = 'ports: [{ containerPort: 80 }]«|, readinessProbe: { httpGet: { path: /, port: 80 } }»';
   const comparison = await whatIf(flowWorkload('web', { spec: 'replicas: 3,', container }), flowService('web'));
   expect(comparison).toMatchObject({ result: 'passed', worse: [] });
-  expect(comparison.price).toMatch(
-    /failed while pods were replaced, as in any rollout of Deployment web\. .* add a short preStop sleep\.$/,
-  );
+  expect(comparison.sentence.at(-1)).toMatch(/failed while pods were replaced, as in any rollout of Deployment web\.$/);
+  expect(comparison.price).toMatch(/add a short preStop sleep\.$/);
 });
 
 test('a command that delays the server is blamed for the requests that it loses', async () => {

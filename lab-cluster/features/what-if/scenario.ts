@@ -38,7 +38,7 @@ export interface RunPair {
     readonly troubled: readonly string[];
     /** Runs a third copy, whose pods are replaced without the edit. Undefined if that would explain no loss. */
     runPlainRollout(): Steps<CopyRun | undefined>;
-    /** Whether the changed run has reached a parked application. If so, it doesn't count, and later runs include that. */
+    /** Returns whether the changed run has reached a parked application. The pair must then run again, with its pods. */
     unparkDisturbed(): boolean;
     /**
      * Restarts the pods of the changed run that have not read an edited ConfigMap or Secret, and adds a note about it.

@@ -15,6 +15,7 @@ import { storeKeyOf, workloadsOf } from '../../runner/waiting.ts';
 import { healthOf, type RunProblem } from '../result/problems.ts';
 import { podsOf } from '../run/workload-pods.ts';
 import type { EditedObject } from './applied-edit.ts';
+import { hiddenCallers } from './hidden-callers.ts';
 
 export interface EditedCopy {
   readonly cluster: Cluster;
@@ -74,14 +75,18 @@ export function podDoubts(copy: EditedCopy): readonly RunProblem[] {
 
 /**
  * The workloads that would get new pods after a deletion, and that have yet to start a container with their edited
- * ConfigMap or Secret.
+ * ConfigMap or Secret. A script that may call an edited port counts too.
  */
 export function staleWorkloads(copy: EditedCopy): readonly KubeObject[] {
   const { cluster, judged } = copy;
   const objects = workloadsOf({ cluster, keys: judged }).map(({ object }) => object);
+  const callers = hiddenCallers(cluster, copy.edited);
+  const service = copy.edited.find(({ after }) => after.kind === 'Service')?.after;
   return objects.filter((object) => {
-    const source = ROLLING_KINDS.includes(object.kind) ? editedData(object, copy) : undefined;
-    const pods = podsOf(cluster, storeKeyOf(cluster, object));
+    if (!ROLLING_KINDS.includes(object.kind)) return false;
+    const key = storeKeyOf(cluster, object);
+    const source = editedData(object, copy) ?? (callers.includes(key) ? service : undefined);
+    const pods = podsOf(cluster, key);
     return source !== undefined && pods.length > 0 && !pods.some((pod) => hasStartedWith(source, pod, copy));
   });
 }

@@ -1,6 +1,7 @@
 // The What if of an edit: one copy of the present cluster gets it now, another one does not, and both get the same
 // requests.
 import type { Service } from '../../../api/core/service/types.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { restartsIn } from '../../../explain/boxes/workload/pod-lives.ts';
@@ -8,6 +9,7 @@ import type { ProblemEdit } from '../../../explain/judge/edits/edit-types.ts';
 import { isSettled } from '../../../explain/judge/settled/workload-state.ts';
 import { whyOf } from '../../../explain/judge/why.ts';
 import { titleOf } from '../../../manifests/application/object-names.ts';
+import { workloadOf } from '../../../manifests/application/workload.ts';
 import { Release } from '../../../manifests/project/release.ts';
 import type { EditedFile } from '../../../pictures/inside/what-if/change-types.ts';
 import type { WhatIfRefusal } from '../../../pictures/inside/what-if/what-if-types.ts';
@@ -21,11 +23,12 @@ import { awaited, passing, type CopyRun, type Steps } from '../run/copy-run.ts';
 import { podsOf } from '../run/workload-pods.ts';
 import type { RunPair, Scenario } from '../scenario.ts';
 import { isForClients } from '../subject.ts';
-import { type AppliedEdit, applyFiles, applyRepair } from './applied-edit.ts';
+import { type AppliedEdit, applyFiles, applyRepair, type EditedObject } from './applied-edit.ts';
 import { concernedKeys, userObjects } from './concerned.ts';
 import { type Present, sizeObstacle, startCopy } from './copy.ts';
 import { type EditedCopy, podDoubts, ruleDoubts, staleWorkloads, unrepeatedDoubts } from './doubts.ts';
 import { triedEdit } from './edited-fields.ts';
+import { hiddenCallers } from './hidden-callers.ts';
 import { beyondEdit, type Parked, undisturbed } from './parking.ts';
 import { editedWorkloads, restartRollouts } from './plain-rollout.ts';
 import { withMeasuredMemory, withNextRepair } from './proposal.ts';
@@ -89,6 +92,9 @@ export class EditNow implements Scenario {
     const applied = yield* 'edits' in edit ? applyRepair(after, edit) : applyFiles(after, edit.files, edit.namespace);
     if (typeof applied === 'string')
       return { stage: 'refused', reason: `The cluster would reject this edit: ${applied}` };
+    const podCount = applied.objects.reduce((sum, each) => sum + addedPods(each), present.podCount);
+    const tooMany = sizeObstacle({ podCount, parked: present.parked });
+    if (tooMany !== undefined) return { stage: 'refused', reason: tooMany, isUndecided: true };
     after.catchUp();
     const edited = applied.objects.filter(({ before, after: stored }) => changedFields(before, stored).length > 0);
     if (edited.length === 0)
@@ -102,7 +108,10 @@ export class EditNow implements Scenario {
     yield* before.runTo(cluster.nowUs);
     this.share = 0.6;
     const keys = edited.map(({ key }) => key);
-    const concerned = [...new Set([...concernedKeys(cluster, keys), ...concernedKeys(before.cluster, keys)])];
+    const callers = hiddenCallers(cluster, edited).filter((key) => !present.objects.troubled.includes(key));
+    const concerned = [
+      ...new Set([...concernedKeys(cluster, keys), ...concernedKeys(before.cluster, keys), ...callers]),
+    ];
     const services = concerned.filter((key) => takesRequests(before.cluster, key)).slice(0, MAX_SERVICES);
     const runs = calm === undefined ? [before, after] : [after];
     for (const run of runs) sendRequests(run, services, atUs);
@@ -167,7 +176,8 @@ export class EditNow implements Scenario {
   }
 
   /** Undefined unless the edit has replaced or removed the pods of a working application. */
-  *#runPlainRollout(variant: number, { copy, services }: FinishedEdit, toUs: number): Steps<CopyRun | undefined> {
+  *#runPlainRollout(variant: number, parts: FinishedEdit, toUs: number): Steps<CopyRun | undefined> {
+    const { copy, services } = parts;
     const { cluster, judged, atUs } = copy;
     const workloads = editedWorkloads(copy.edited);
     const hasFailure = judged.some((key) => isBroken(cluster, key) || this.#present.objects.broken.includes(key));
@@ -177,7 +187,8 @@ export class EditNow implements Scenario {
     run.catchUp();
     sendRequests(run, services, atUs);
     yield* run.runTo(toUs);
-    return run;
+    const hasUnparked = this.#keepParked(undisturbed(this.#present.parked, run.cluster));
+    return hasUnparked ? yield* this.#runPlainRollout(variant, parts, toUs) : run;
   }
 
   #notes({ notes }: AppliedEdit, services: readonly string[], judged: readonly string[]): readonly ResultNote[] {
@@ -191,14 +202,19 @@ export class EditNow implements Scenario {
   }
 }
 
+function addedPods({ before, after }: EditedObject): number {
+  const replicasOf = (object: unknown): number => Number(valueAt(object, ['spec', 'replicas']) ?? 0);
+  return workloadOf(after) === undefined ? 0 : Math.max(0, replicasOf(after) - replicasOf(before));
+}
+
 function sendRequests(run: CopyRun, services: readonly string[], editUs: number): void {
   for (const service of services)
     addTraffic(run, service, () => (run.cluster.nowUs < editUs + FIRST_RATE_US ? RATES.first : RATES.later));
 }
 
 /**
- * A pod reads its variables and most of its files only when it starts, so a wrong ConfigMap would otherwise fail days
- * later.
+ * A pod reads its variables and most of its files only when it starts, and may call a Service only then. So a wrong
+ * ConfigMap or port would otherwise fail days later.
  */
 function* restartStalePods(run: CopyRun, copy: EditedCopy): Steps<readonly ResultNote[]> {
   const { cluster, api } = run;
@@ -209,7 +225,7 @@ function* restartStalePods(run: CopyRun, copy: EditedCopy): Steps<readonly Resul
   yield* run.runTo(cluster.nowUs + AFTERWARDS_US);
   yield* passing(untilOver(run, copy), run);
   yield* passing(untilProgramsRun({ cluster, keys: copy.judged, stepSeconds: 2 }), run);
-  const text = `Running pods may never notice an edited ConfigMap or Secret, so the copy also restarted the pods of ${listed(stale.map(titleOf))}.`;
+  const text = `Running pods may never notice an edited ConfigMap, Secret or port, so the copy also restarted the pods of ${listed(stale.map(titleOf))}.`;
   return [{ text, brief: 'pods restarted after the edit' }];
 }
 

@@ -34,6 +34,12 @@ function labWith(...manifests: readonly string[]): WhatIfLab {
   return lab;
 }
 
+/** Without this, a test could pass just because nothing is parked. */
+function expectBlogParked({ cluster }: WhatIfLab): void {
+  const parked = applicationsToPark(cluster, ['deployments/default/web', 'services/default/web']);
+  expect(parked.flatMap(({ keys }) => keys)).toContain('deployments/default/blog');
+}
+
 const cpus = (count: number): string => `resources: {requests: {cpu: ${count}}}`;
 
 test('only healthy applications that have no link with the edit are parked', () => {
@@ -44,6 +50,7 @@ test('only healthy applications that have no link with the edit are parked', () 
     application('blog'),
     application('broken', { image: 'nginx:1.277' }),
     application('agent', { pod: 'hostNetwork: true' }),
+    application('cache').replace('containerPort: 80', 'containerPort: 80, hostPort: 8080'),
   );
   const parked = applicationsToPark(lab.cluster, ['deployments/default/web']);
   expect(parked.map(({ keys }) => keys.toSorted())).toEqual([['deployments/default/blog', 'services/default/blog']]);
@@ -51,6 +58,7 @@ test('only healthy applications that have no link with the edit are parked', () 
 
 test('a parked pod keeps its share of the node', async () => {
   const lab = labWith(application('web'), application('blog', { container: cpus(3) }));
+  expectBlogParked(lab);
   expect(await lab.tryEdit(application('web', { container: cpus(2) }))).toMatchObject({
     problems: [{ cause: 'no-node', text: expect.stringContaining('Insufficient cpu') }],
   });
@@ -59,6 +67,7 @@ test('a parked pod keeps its share of the node', async () => {
 test('an edit that pushes a parked pod off its node shows that', async () => {
   const urgent = 'apiVersion: scheduling.k8s.io/v1\nkind: PriorityClass\nmetadata: {name: urgent}\nvalue: 1000\n';
   const lab = labWith(urgent, application('web'), application('blog', { container: cpus(3) }));
+  expectBlogParked(lab);
   const comparison = await lab.tryEdit(application('web', { container: cpus(2), pod: 'priorityClassName: urgent' }));
   expect(comparison).toMatchObject({
     problems: [{ object: 'deployments/default/blog', cause: 'no-node' }, { object: 'services/default/blog' }],
@@ -67,9 +76,37 @@ test('an edit that pushes a parked pod off its node shows that', async () => {
 
 test('a parked application answers a call that no setting shows', async () => {
   const lab = labWith(application('web'), application('blog'));
+  expectBlogParked(lab);
   const script = 'a=bl; until wget -qO- -T 2 "http://$a""og"; do sleep 2; done';
   const pod = `initContainers: [{name: wait, image: "busybox:1.36", command: [sh, -c, '${script}']}]`;
   expect(await lab.tryEdit(application('web', { pod }))).toMatchObject({ ending: 'healthy' });
+});
+
+test.each([
+  ['after a long sleep', 'a=we; while true; do sleep 600; wget -qO- -T 2 http://$a""b || exit 1; done'],
+  ['only when it starts', 'wget -qO- -T 2 http://$WEB_SERVICE_HOST:80 || exit 1; sleep infinity'],
+])('a new port fails if a script calls the old one %s', async (_, script) => {
+  const client = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: client}
+spec:
+  selector: {matchLabels: {app: client}}
+  template:
+    metadata: {labels: {app: client}}
+    spec: {containers: [{name: main, image: "busybox:1.36", command: [sh, -c, '${script}']}]}
+`;
+  const lab = labWith(application('web'));
+  lab.run(`kubectl apply -f - <<'END'\n${client}END\nsleep 40`);
+  const edit = application('web').replace('{port: 80}', '{port: 8080, targetPort: 80}');
+  expect(await lab.tryEdit(edit)).toMatchObject({
+    result: 'failed',
+    problems: [{ object: 'deployments/default/client' }],
+  });
+});
+
+test('an edit that adds too many pods is refused', async () => {
+  const lab = labWith(application('web'));
+  expect(await lab.tryEdit(application('web', { replicas: 5_000 }))).toContain('What if runs at most 300');
 });
 
 test('an edit beside 400 unrelated pods runs, and one of those pods is refused', async () => {

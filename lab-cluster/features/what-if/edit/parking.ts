@@ -1,5 +1,7 @@
 // Chooses the applications that the copies need not run, because an edit cannot reach them. Their pods stay as objects,
 // so the scheduler, quotas and selectors still count them. If a run reaches one after all, it begins again with it.
+import type { KubeEvent } from '../../../api/core/event/types.ts';
+import { hostPortsOf } from '../../../api/core/pod/host-ports.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import { slot } from '../../../base/sim/machine.ts';
@@ -18,6 +20,7 @@ import { WINDOW_US } from '../../../unix/system/usage-meter.ts';
 import { storeKeyOf } from '../../runner/waiting.ts';
 import type { EditedObject } from './applied-edit.ts';
 import { concernedKeys, userObjects } from './concerned.ts';
+import { hiddenCallers } from './hidden-callers.ts';
 
 /** Workloads that call each other or share a disk, with the Services and routes that lead to them. */
 export interface ParkedApplication {
@@ -71,7 +74,7 @@ export function applicationsToPark(cluster: Cluster, edited: readonly string[]):
   });
 }
 
-/** Those that stay out of reach of the edit, which `copy` has just taken. */
+/** The parked applications that the edit still can't reach, now that `copy` has it. */
 export function beyondEdit(parked: Parked, copy: Cluster, edited: readonly EditedObject[]): Parked {
   if (parked.length === 0) return parked;
   const model = copy.parts.application.at();
@@ -85,8 +88,9 @@ export function beyondEdit(parked: Parked, copy: Cluster, edited: readonly Edite
     if (after.kind === 'Namespace') return before === undefined;
     return workloadOf(after) !== undefined || LINKED_KINDS.includes(after.kind);
   };
-  if (!edited.every(hasKnownReach) || concerned.some((object) => isInfrastructure(object, model))) return [];
-  const reached = reachedKeys(copy, keys);
+  const versions = [...concerned, ...edited.flatMap(({ before }) => before ?? [])];
+  if (!edited.every(hasKnownReach) || versions.some((object) => isInfrastructure(object, model))) return [];
+  const reached = reachedKeys(copy, [...keys, ...hiddenCallers(copy, edited)]);
   const isLeftAlone = (key: string): boolean => {
     const object = copy.objectAt(key);
     return !reached.has(key) && object !== undefined && isSound(object, model);
@@ -94,13 +98,18 @@ export function beyondEdit(parked: Parked, copy: Cluster, edited: readonly Edite
   return parked.filter((application) => application.keys.every(isLeftAlone));
 }
 
-/** Those whose pods have not been changed, deleted or called in `copy`. */
+/** The parked applications whose pods `copy` hasn't changed, deleted or called, and doesn't need to evict. */
 export function undisturbed(parked: Parked, copy: Cluster): Parked {
   if (parked.length === 0) return parked;
   const called = new Set<string | undefined>();
   for (const { address, endpoint } of copy.parts.packets.requests.after(0))
     called.add(address).add(endpoint.replace(/:\d+$/, ''));
+  const evictions = copy.parts.store
+    .listAt<KubeEvent>('events')
+    .filter(({ reason }) => reason === 'EvictionThresholdMet');
+  const pressedNodes = new Set(evictions.map(({ involvedObject }) => involvedObject.name));
   const isUndisturbed = (pod: Pod): boolean =>
+    !pressedNodes.has(pod.spec.nodeName) &&
     !called.has(pod.status.podIP) &&
     copy.objectAt(storeKeyOf(copy, pod))?.metadata.resourceVersion === pod.metadata.resourceVersion;
   return parked.filter(({ pods }) => pods.every(({ object }) => isUndisturbed(object)));
@@ -131,6 +140,7 @@ function isInfrastructure(object: KubeObject, model: Application): boolean {
     accounts.some((account) => model.linksOf(account).some(({ role }) => role === 'grants')) ||
     spec.hostNetwork === true ||
     spec.hostPID === true ||
+    hostPortsOf({ spec }).length > 0 ||
     (spec.volumes ?? []).some(({ hostPath }) => hostPath !== undefined) ||
     containers.some(({ container }) => container.securityContext?.privileged === true)
   );

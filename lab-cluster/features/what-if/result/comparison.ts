@@ -12,7 +12,7 @@ import { judgedNotes } from './notes.ts';
 import { isUnclear, type RunProblem } from './problems.ts';
 import type { ReadingPair, RunReading } from './readings.ts';
 import { type ResultFacts, resultWords } from './result-words.ts';
-import { blameFor, rolloutText } from './rollout-losses.ts';
+import { blameFor, rolloutLossOf } from './rollout-losses.ts';
 import { clauseOf } from './shared-words.ts';
 
 type Readings = readonly [ReadingPair, ...ReadingPair[]];
@@ -42,7 +42,7 @@ export function comparisonOf(
   const questions = edit === undefined || watched.problems.length > 0 ? [] : edit.questions();
   const words = resultWords({
     ...{ ...tried.facts, check, differences, isAssumed, stopsAllPods, questions },
-    rolloutLoss: rolloutText(differences, pair.subject),
+    rolloutLoss: rolloutLossOf(differences, pair.subject),
     hasRollout: before.hasRollout || after.hasRollout,
     hasDeletion: before.figures.stop !== undefined,
     outlastsTraffic: after.outlastsTraffic,

@@ -6,6 +6,7 @@ import type { RunDifference } from './differences.ts';
 import { stillFailing } from './failing-words.ts';
 import type { MeasureId, RunMeasure } from './measures.ts';
 import { isUnclear, type RunProblem } from './problems.ts';
+import type { RolloutLoss } from './rollout-losses.ts';
 import { arrow, type ChangeFacts, clauseOf, condition, type Said } from './shared-words.ts';
 
 export interface ResultFacts extends ChangeFacts {
@@ -24,8 +25,7 @@ export interface ResultFacts extends ChangeFacts {
   readonly problems: readonly RunProblem[];
   /** What an edit leaves open although its run ends healthy, as sentences. */
   readonly questions?: readonly string[];
-  /** Sentences about what any rollout would have lost. */
-  readonly rolloutLoss?: string;
+  readonly rolloutLoss?: RolloutLoss | undefined;
   /** In both runs, counted from their start. */
   readonly firstRestartsUs?: readonly (number | undefined)[];
 }
@@ -149,16 +149,18 @@ function harmless(facts: ResultFacts): Said {
   const cleanTone = facts.isAssumed ? 'assumed' : 'good';
   const tone = facts.risk === '' ? cleanTone : 'plain';
   const verdict = facts.isAssumed ? 'is assumed to keep working' : 'stays healthy';
+  // The picture shows such a loss in red, and a low card has room only for the sentence.
+  const { fact = '', advice = '' } = facts.rolloutLoss ?? {};
   return {
     outcome: 'same',
     tone,
     headline: [
       { text: facts.isAssumed ? 'Assumed healthy' : 'Still healthy', tone: tone === 'good' ? tone : undefined },
     ],
-    sentence: [`${upperFirst(condition(facts))}, the copy `, { strong: verdict }, '.'],
+    sentence: [`${upperFirst(condition(facts))}, the copy `, { strong: verdict }, `. ${fact}`.trim()],
     price:
-      [question, facts.risk, priceOf(facts), facts.rolloutLoss].filter(Boolean).join(' ') ||
-      'Nothing fails that did not fail before.',
+      [question, facts.risk, priceOf(facts), advice].filter(Boolean).join(' ') ||
+      (fact === '' ? 'Nothing fails that did not fail before.' : 'Nothing else fails.'),
   };
 }
 

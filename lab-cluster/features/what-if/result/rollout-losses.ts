@@ -11,7 +11,7 @@ import { measuresOf } from './measures.ts';
 import type { ReadingPair } from './readings.ts';
 
 /** Two rollouts of the same pods differ by chance, so an edit must lose clearly more. */
-const MARGIN = 1.5;
+const MARGINS = { oneSeed: 3, moreSeeds: 1.5 };
 const LOSSES = measuresOf('copy', '').filter(({ id }) => id === 'failed' || id === 'downtime');
 
 /**
@@ -25,16 +25,17 @@ export function blameFor(
   const plain = readings.flatMap(([, { ofPlainRollout }]) => ofPlainRollout?.[measure.id] ?? []);
   if (plain.length === 0 || after.every((value) => value === 0)) return undefined;
   const worst = Math.max(...plain);
-  return worst === 0 || Math.min(...after) > worst * MARGIN + (measure.least ?? 1) ? 'edit' : 'rollout';
+  const margin = readings.length === 1 ? MARGINS.oneSeed : MARGINS.moreSeeds;
+  return worst === 0 || Math.min(...after) > worst * margin + (measure.least ?? 1) ? 'edit' : 'rollout';
 }
 
 /**
- * Whether the newest pair has a loss that a plain rollout may explain. Once the rollout is to blame for a measure, no
- * further seed can change that.
+ * Whether the newest pair has a loss that a plain rollout may explain. Once several seeds blame the rollout for a
+ * measure, no further one can change that.
  */
 export function needsPlainRollout(readings: readonly ReadingPair[]): boolean {
   const { figures = {} } = readings.at(-1)?.[1] ?? {};
-  // Without requests, only the time without a ready pod can tell.
+  // If every request got an answer, a moment without a ready pod has cost nothing.
   if (figures.failed === 0) return false;
   return LOSSES.some((measure) => {
     const after = readings.flatMap(([, each]) => each.figures[measure.id] ?? []);
@@ -42,13 +43,21 @@ export function needsPlainRollout(readings: readonly ReadingPair[]): boolean {
   });
 }
 
-/** Sentences about the losses for which only the rollout is to blame, or ''. */
-export function rolloutText(differences: readonly RunDifference[], subject: LaneSubject | undefined): string {
+/** Sentences about a loss for which only the rollout is to blame. */
+export interface RolloutLoss {
+  readonly fact: string;
+  readonly advice?: string;
+}
+
+export function rolloutLossOf(
+  differences: readonly RunDifference[],
+  subject: LaneSubject | undefined,
+): RolloutLoss | undefined {
   const lossIn = (id: string): number =>
     differences.find(({ measure, isOfRollout }) => isOfRollout && measure.id === id)?.after[0] ?? 0;
   const failed = lossIn('failed');
   const downtime = lossIn('downtime');
-  if (subject === undefined || failed + downtime === 0) return '';
+  if (subject === undefined || failed + downtime === 0) return undefined;
   const loss = failed > 0 ? `${counted(failed, 'request')} failed` : `No pod was ready for ${periodText(downtime)}`;
   const fact = `${loss} while pods were replaced, as in any rollout of ${titleOf(subject.object)}.`;
   const containers = workloadOf(subject.object)?.spec.containers ?? [];
@@ -56,7 +65,7 @@ export function rolloutText(differences: readonly RunDifference[], subject: Lane
     ...(containers.some(({ readinessProbe }) => readinessProbe) ? [] : ['a readiness probe']),
     ...(containers.some(({ lifecycle }) => lifecycle?.preStop) ? [] : ['a short preStop sleep']),
   ];
-  if (downtime > 0 || lacking.length === 0) return fact;
+  if (downtime > 0 || lacking.length === 0) return { fact };
   const advice = safe(`To prevent that in later rollouts, add ${listed(lacking)}`);
-  return `${fact} ${advice.text}.`;
+  return { fact, advice: `${advice.text}.` };
 }
