@@ -163,6 +163,15 @@ test('a selector that takes in a workload without the port is too broad, unless 
   expect(brokenLines([to('http'), ...workloads])).toEqual([]);
 });
 
+test('a selector is never narrowed to the zone in which a pod happens to run', () => {
+  const workloads = [
+    workload('web', 'image: nginx', { labels: 'app: web, topology.kubernetes.io/zone: a' }),
+    workload('helper', 'image: busybox, command: [sleep, "600"]', { labels: 'app: web, role: helper' }),
+  ];
+  expect(brokenLines([to(80), ...workloads])).toEqual([expect.stringMatching(/^selector-too-broad/)]);
+  expect(editLines([to(80), ...workloads])).toEqual([]);
+});
+
 const database = (name: string, password: string, more = ''): string =>
   workload(name, `image: "postgres:16", env: [{name: POSTGRES_PASSWORD, value: ${password}}], ${more}`, {
     labels: `app: web, of: ${name}`,

@@ -519,9 +519,12 @@ function otherDatabaseFault({ from }: Need, all: readonly Reply[], around: Surro
   return undefined;
 }
 
+/** Kubernetes adds these to a pod, and its successor may get other values. */
+const LABEL_OF_ONE_POD = /hash|generation|pod-name|pod-index|^topology\.kubernetes\.io\//;
+
 function narrowed(served: Reply, stray: Reply): Repair {
   const label = Object.entries(served.workload.labels).find(
-    ([key, value]) => stray.workload.labels[key] !== value && !/hash|generation|pod-name|pod-index/.test(key),
+    ([key, value]) => stray.workload.labels[key] !== value && !LABEL_OF_ONE_POD.test(key),
   );
   return label === undefined
     ? safe(`Give the pods of ${stray.owner.kind} ${stray.owner.metadata.name} other labels`)
