@@ -21,6 +21,16 @@ describe('an ordered map', () => {
     expect(keysIn(map, '/a', '/d')).toEqual(['/a', '/c']);
   });
 
+  test('keeps its keys in order while thousands come and go unread', () => {
+    const map = new OrderedMap<string>();
+    for (const key of ['/b', '/a']) map.set(key, key);
+    for (let number = 0; number < 5_000; number++) {
+      map.set(`/job-${number}`, `/job-${number}`);
+      map.delete(`/job-${number - 1}`);
+    }
+    expect(keysIn(map)).toEqual(['/a', '/b', '/job-4999']);
+  });
+
   test('contains a key once, with its last value, if it was deleted and added again before a range is read', () => {
     const map = new OrderedMap<string>();
     map.set('/a', 'first');

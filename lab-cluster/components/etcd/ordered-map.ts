@@ -31,7 +31,10 @@ export class OrderedMap<V> {
 
   set(key: string, value: V): void {
     const { size } = this.#values;
-    if (this.#values.set(key, value).size > size) this.#unordered.push(key);
+    if (this.#values.set(key, value).size === size) return;
+    // Deleted keys would pile up in a map whose ranges nobody reads.
+    if (this.#unordered.push(key) > 2 * size + MIN_LISTED)
+      this.#unordered = [...new Set(this.#unordered)].filter((each) => this.#values.has(each));
   }
 
   delete(key: string): void {

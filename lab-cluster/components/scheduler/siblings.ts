@@ -12,6 +12,9 @@ import type { Client } from '../client/client.ts';
 import { createInformer } from '../client/informer.ts';
 import type { Sim, Task } from '../../base/sim/sim.ts';
 
+/** Each run of a CronJob is a new owner. */
+const MAX_SELECTORS = 1_000;
+
 export class Siblings {
   readonly #services;
   readonly #replicaSets;
@@ -53,6 +56,7 @@ export class Siblings {
       pod,
       this.#selectorOf(owner.kind, `${pod.metadata.namespace ?? ''}/${owner.name}`),
     );
+    if (this.#selectors.size === MAX_SELECTORS) this.#selectors.clear();
     this.#selectors.set(owner.uid, selector);
     return selector;
   }
