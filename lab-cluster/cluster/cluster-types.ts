@@ -373,6 +373,8 @@ export interface Cluster {
    * Removes the episodes so far from the list, for example those that made a lesson's starting state. Their spans stay.
    */
   forgetEpisodes(): void;
+  /** No earlier action is listed. A cluster that repeats another one's inputs must be told. */
+  actionsSinceUs: Micros;
   /** Newest first. */
   episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[];
   /**

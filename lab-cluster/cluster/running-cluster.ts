@@ -461,6 +461,14 @@ export class RunningCluster implements Cluster {
     this.#roots = new EpisodeList(this.nowUs);
   }
 
+  get actionsSinceUs(): Micros {
+    return this.#roots.sinceUs;
+  }
+
+  set actionsSinceUs(timeUs: Micros) {
+    this.#roots.sinceUs = timeUs;
+  }
+
   actions(limit: number): readonly ActionRow[] {
     return listActions(this.parts, this.#roots, limit);
   }

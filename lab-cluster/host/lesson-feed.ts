@@ -92,6 +92,8 @@ export class LessonFeed implements LabFeature {
   }
 
   afterReplace(cluster: Cluster): void {
+    if (this.#progress !== undefined)
+      cluster.actionsSinceUs = Math.min(this.#progress.cluster.actionsSinceUs, cluster.nowUs);
     this.#progress?.follow(cluster);
     this.#recorder?.afterFollow();
     this.#pausedFor = undefined;

@@ -166,6 +166,15 @@ test('in a lesson, there is no Redo, and Undo stops at a reload', async () => {
   expect(second.type(NAMES)).toBe('configmap/a configmap/given');
 });
 
+test('after Undo, the commands that prepared a lesson are still not among the actions', async () => {
+  const lab = await windows(startLesson)();
+  create(lab, 'a');
+  create(lab, 'b');
+  await undo(lab);
+  const titles = lab.cluster.actions(10).map(({ title }) => title);
+  expect(titles.filter((title) => title.includes('ConfigMap'))).toEqual(['create ConfigMap a']);
+});
+
 test('the faults of a cluster that an earlier release has continued are no changes', async () => {
   const reload = windows();
   const first = await reload();

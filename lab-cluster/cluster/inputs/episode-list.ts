@@ -46,7 +46,7 @@ export class EpisodeList {
   readonly reads = new ReadList();
   readonly unsent = new NewestEntries<UnsentAction>(MAX_UNSENT);
   /** What happened earlier is not listed. */
-  readonly sinceUs: Micros;
+  sinceUs: Micros;
   readonly #entries = new NewestEntries<ListedEpisode>(MAX_EPISODES);
   readonly #byAction = new Map<string, ListedEpisode>();
   #announced: { readonly mark: ActionMark; readonly atUs: Micros } | undefined;
