@@ -1,8 +1,10 @@
 // Passes the cluster's feeds on to the page of the cluster view, and the page's calls on to the cluster.
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { LabCall } from '../../webview/extension-api.ts';
+import { CLUSTER_ENDED } from '../../webview/protocol.ts';
 import { componentId } from '../explorer/tree-node.ts';
 import type { LabClient } from '../lab/lab-client.ts';
+import { WorkerGone } from '../lab/worker-channel.ts';
 import { vscode } from '../vscode.ts';
 import type { FilePlaces } from '../window/file-places.ts';
 import { ApplicationRelay } from './application-relay.ts';
@@ -56,7 +58,13 @@ export class LabRelay implements vscode.Disposable {
     this.#lab.call('followApplication', { on: false }).catch(() => undefined);
   }
 
-  async call({ method, params }: LabCall): Promise<unknown> {
+  call(call: LabCall): Promise<unknown> {
+    return this.#answer(call).catch((error: unknown) => {
+      throw error instanceof WorkerGone ? new Error(CLUSTER_ENDED) : error;
+    });
+  }
+
+  async #answer({ method, params }: LabCall): Promise<unknown> {
     if (!allowedMethods.has(method)) throw new Error(`The view may not call ${String(method)}.`);
     if ((method === 'kill' || method === 'restart') && params !== null && 'process' in params) {
       // These commands also show the forecast and the report.

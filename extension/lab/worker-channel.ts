@@ -16,7 +16,7 @@ interface Pending {
 const lastCallMs = 4_000;
 
 /** The error of requests to a worker that has ended. */
-class WorkerGone extends Error {}
+export class WorkerGone extends Error {}
 
 export class WorkerChannel<Event> {
   readonly #worker: HostWorker;
