@@ -72,7 +72,8 @@ export interface App {
   /** The notes of Explain This File. */
   readonly notes: {
     restore(): void;
-    toggle(uri: vscode.Uri): boolean;
+    readonly areVisible: boolean;
+    toggle(uri: vscode.Uri): void;
     set(uri: vscode.Uri, isOn: boolean): void;
     dispose(): void;
   };

@@ -156,13 +156,19 @@ test.each([
 );
 
 test.each([
-  ['services/default/web', { kind: 'Deployment', name: 'web' }, ['app: web # of the Service', 'targetPort: 80']],
+  [
+    'services/default/web',
+    { kind: 'Deployment', name: 'web' },
+    ['app: web # of the Service', 'app: web', 'targetPort: 80', '- containerPort: 80'],
+  ],
   ['deployments/default/web', { kind: 'Service', name: 'db' }, ['value: postgres://db.default:5432/shop']],
   ['deployments/default/web', { kind: 'ConfigMap', name: 'web' }, ['name: web # of the ConfigMap']],
 ] as const)('a click on the line from %s to %j marks %j', (object, linkTo, lines) => {
   const settings = `          env:
             - name: DB_URL
               value: postgres://db.default:5432/shop
+            - name: DB_USER
+              value: db
           envFrom:
             - configMapRef:
                 name: web # of the ConfigMap

@@ -25,6 +25,8 @@ export interface ComparedDraft {
   readonly hasEdits: boolean;
   /** The names of the files that differ. */
   readonly files: readonly string[];
+  /** Those of them that would change an object that exists. */
+  readonly changing: readonly string[];
 }
 
 const MAX_ROWS = 12;
@@ -58,6 +60,7 @@ export async function compareDraft(
   return {
     hasEdits,
     files,
+    changing: differing.flatMap(({ document, forecast }) => (forecast.objects.some(changes) ? document.file : [])),
     forecast: {
       ...words,
       caveat: [origin, words.caveat].filter(Boolean).join(' ') || undefined,
@@ -69,6 +72,10 @@ export async function compareDraft(
 
 function differs({ relation }: Forecast): boolean {
   return relation !== 'same';
+}
+
+function changes(forecast: Forecast): boolean {
+  return differs(forecast) && forecast.relation !== 'absent';
 }
 
 /** Apply sends a Namespace first. A dry run stores nothing, so it rejects the objects in it. */

@@ -12,6 +12,8 @@ export interface DraftSource {
   onChange?(listener: () => void): Subscription;
   /** `cluster` has the looks that are taken. Null if the worker has started again, and lacks the settings. */
   draw(cluster: Diagram | undefined): Promise<PreviewAnswer | null>;
+  /** Leaves out those of these files that the user hasn't opened or chosen. Returns whether there were any. */
+  leaveOut?(uris: readonly string[]): boolean;
   /** `only` is the one file that differs from the cluster, if that is known. Returns whether the draft is applied. */
   apply(looks: ReturnType<typeof looksIn>, only: vscode.Uri | undefined): Promise<boolean>;
 }

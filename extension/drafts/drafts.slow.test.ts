@@ -138,3 +138,24 @@ test('a file that the user has not opened may add an object, but never changes o
     expect(forecast?.caveat).toBe('This comes from paint.yaml and service.yaml.');
   });
 });
+
+test('neither does such a file change a Namespace that it repeats', () => {
+  const namespace = 'apiVersion: v1\nkind: Namespace\nmetadata: { name: default, labels: { tier: gold } }\n';
+  const files = { 'web.yaml': deploymentText('web', 2), 'service.yaml': together(namespace, service) };
+  return withUser({ files }, async (user) => {
+    await user.opens('web.yaml');
+    await user.does('opens the view', () => user.app.clusterView.show(true));
+    expect((await draftOf(user))?.files).toEqual(['web.yaml']);
+    await acts(user, { type: 'apply' });
+    expect(await user.get('/api/v1/namespaces/default')).not.toHaveProperty('metadata.labels.tier');
+  });
+});
+
+test('a typo in an applied file gets the card, with the words of its error', () =>
+  withShop(async (user) => {
+    await user.replaces('replicas: 3', 'replica: 3');
+    expect(await draftOf(user)).toMatchObject({
+      hasError: true,
+      notice: expect.stringMatching(/^Line \d+: .*replicas/),
+    });
+  }));

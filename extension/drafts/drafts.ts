@@ -229,9 +229,12 @@ export class Drafts implements vscode.Disposable {
     const compared = canCompare ? await this.#compare(answer, source.document) : undefined;
     const isLeft = this.#following === undefined || requested !== this.#requested;
     if (isLeft || (canCompare && compared === undefined)) return;
-    const { preview, documents } = answer;
+    // The worker knows only some kinds of the cluster's objects, so it may have added a file that changes one.
+    if (source.leaveOut?.(compared?.changing.flatMap((name) => answer.uris[name] ?? []) ?? []))
+      return this.#drawFrom(source);
+    const { preview, documents, hasError = false } = answer;
     this.#drawn = { source, answer, changed: compared?.files ?? (documents === undefined ? [] : preview.files) };
-    const isShown = requested !== undefined || (compared?.hasEdits ?? preview.objectCount > 0);
+    const isShown = requested !== undefined || hasError || (compared?.hasEdits ?? preview.objectCount > 0);
     const fixes = preview.diagram.problems.flatMap((problem) => {
       const title = documents && fixOf(this.#app, answer, problem)?.fix.title;
       return title === undefined ? [] : [[problem.key, title] as const];
@@ -241,9 +244,18 @@ export class Drafts implements vscode.Disposable {
       fixes: Object.fromEntries(fixes),
       ...(compared && { forecast: compared.forecast }),
       ...(requested && { isRequested: true }),
-      ...(answer.hasError && { hasError: true }),
+      ...(hasError && { hasError, notice: this.#errorText() ?? preview.notice ?? '' }),
     };
     this.#show(isShown ? draft : undefined);
+  }
+
+  /** The first error in the file in which the user types. */
+  #errorText(): string | undefined {
+    const uri = this.#typedIn?.uri;
+    const error = (uri === undefined ? [] : vscode.languages.getDiagnostics(uri)).find(
+      ({ source, severity }) => source === 'kubelab' && severity === vscode.DiagnosticSeverity.Error,
+    );
+    return error && `Line ${error.range.start.line + 1}: ${error.message} The picture shows the last valid version.`;
   }
 
   /** Only the user's own change gives the card to the draft. */

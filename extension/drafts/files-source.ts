@@ -33,14 +33,21 @@ export function filesSource(
   extent: DraftFiles['extent'],
 ): DraftSource {
   const [document] = documents;
+  const unwanted: string[] = [];
   const chosen = (): DraftFiles => {
     const namespace = app.namespaces.of(document?.uri);
     const anchors = documents.filter(({ uri }) => app.namespaces.of(uri) === namespace).map(({ uri }) => String(uri));
-    return { anchors, extent, namespace };
+    return { anchors, extent, namespace, unwanted };
   };
   return {
     document,
     draw: (cluster) => app.reader.call('preview', { ...chosen(), cluster }),
+    leaveOut(uris) {
+      const known = [...chosen().anchors, ...unwanted];
+      const found = extent === 'related' ? uris.filter((uri) => !known.includes(uri)) : [];
+      unwanted.push(...found);
+      return found.length > 0;
+    },
     async apply(looks, only) {
       if (only !== undefined) {
         if (!(await app.ensureCluster())) return false;

@@ -40,11 +40,13 @@ export class FileNotes implements vscode.Disposable {
     if (this.#files.size > 0) this.#update();
   }
 
-  /** Returns whether this file now has its notes. */
-  toggle(uri: vscode.Uri): boolean {
-    const isOn = !this.#files.has(String(uri));
-    this.set(uri, isOn);
-    return isOn;
+  /** Whether an editor shows notes. */
+  get areVisible(): boolean {
+    return vscode.window.visibleTextEditors.some(({ document }) => this.#files.has(String(document.uri)));
+  }
+
+  toggle(uri: vscode.Uri): void {
+    this.set(uri, !this.#files.has(String(uri)));
   }
 
   set(uri: vscode.Uri, isOn: boolean): void {

@@ -81,6 +81,8 @@ export interface DraftFiles {
   readonly extent: 'alone' | 'related' | 'application';
   /** The namespace of objects that name none. */
   readonly namespace: string;
+  /** Related files that would change an object of the cluster. */
+  readonly unwanted?: readonly string[];
 }
 
 /** One manifest of a draft, as Apply would send it. */

@@ -110,11 +110,11 @@ export class WorkspacePreview {
   }
 
   /** The user hasn't opened a related file, so it may only add objects. It never changes one that exists. */
-  #looseFiles({ anchors, extent, namespace }: DraftFiles, state: WorkspaceState): readonly string[] {
+  #looseFiles({ anchors, extent, namespace, unwanted = [] }: DraftFiles, state: WorkspaceState): readonly string[] {
     const [anchor = ''] = anchors;
     if (extent === 'application') return looseFiles(anchor, state.warnings);
     const { files, settings } = state;
-    const related = [...this.#related.files].sort();
+    const related = [...this.#related.files].filter((file) => !unwanted.includes(file)).sort();
     const known =
       related.length === 0 ? [] : [...settings.objects, ...anchors.flatMap((each) => objectsIn(files.get(each)))];
     const isKnown = definesOneOf(known, namespace);

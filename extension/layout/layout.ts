@@ -57,7 +57,7 @@ export interface Layout extends vscode.Disposable {
   widenHome(widthPx: number): Promise<void>;
   /** Makes room for the notes of a file beside the cluster view, or gives it back. A scene keeps its own layout. */
   widenFiles(isWide: boolean): Promise<void>;
-  /** In pixels. Undefined if the editors of this host cut a note themselves. */
+  /** The width of a column in pixels. Undefined if it's unknown, or if this host's editors cut a long note themselves. */
   widthOf(column: vscode.ViewColumn): Promise<number | undefined>;
   /** Gives the cluster view the room of all areas while a film plays, unless the learner is typing. */
   enlargePicture(isLarge: boolean): void;

@@ -178,7 +178,7 @@ export class ApplicationElement extends ViewElement {
     const isAskedFor = line.role === 'enters' || (line.role === 'routes' && to.role === 'route');
     this.#pick(
       event,
-      isAskedFor ? { object: line.to } : { object: line.from, linkTo: { kind: to.kind, name: to.name } },
+      isAskedFor ? { object: line.to, part: 'facts' } : { object: line.from, linkTo: { kind: to.kind, name: to.name } },
     );
   }
 

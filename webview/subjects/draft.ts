@@ -82,9 +82,11 @@ export function partsOf({ problem: wanted, selected }: DraftSubject, view: ViewD
 /** The mistake that a line of a file has, as the draft's own card would show it. */
 export function mistakeAt(line: CursorLine, view: ViewData): Caption | undefined {
   const shown = view.draft;
-  const problem = plannedProblems(view).find(
-    ({ place, object }) => isAt(place, line) || (line.problem !== undefined && object === line.object),
-  );
+  const problems = plannedProblems(view);
+  const [only, second] = problems.filter(({ object }) => object === line.object);
+  // A warning may stand on another line than the problem's place, such as the key above a wrong value.
+  const isWarning = line.problem?.isError === false && second === undefined;
+  const problem = problems.find(({ place }) => isAt(place, line)) ?? (isWarning ? only : undefined);
   return shown && problem && !shown.hasError ? mistakeCaption(problem, shown, []) : undefined;
 }
 

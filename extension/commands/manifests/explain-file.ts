@@ -28,6 +28,7 @@ export const explainFile = defineCommand({
         'Open a YAML file with a Kubernetes manifest first. kubelab can’t explain templates.',
       );
     if (wish === 'on') app.notes.set(document.uri, true);
-    await app.layout().widenFiles(wish === 'on' || app.notes.toggle(document.uri));
+    else app.notes.toggle(document.uri);
+    await app.layout().widenFiles(app.notes.areVisible);
   },
 });

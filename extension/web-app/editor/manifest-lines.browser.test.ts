@@ -55,5 +55,6 @@ test('a click on a line of the picture marks the lines that make the link', asyn
     return { x: x - picture.x, y: y - picture.y };
   });
   await tab.cluster.getByRole('application', { name: 'Application picture' }).click({ position });
-  await expect(tab.editor.locator('.cm-line[style]')).toHaveText([/app: web/, /targetPort/]);
+  const marked = tab.editor.locator('.cm-line[style]');
+  await expect(marked).toHaveText([/app: web/, /containerPort/, /app: web/, /targetPort/]);
 });

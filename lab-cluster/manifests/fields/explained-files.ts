@@ -2,7 +2,8 @@
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../clients/kubectl/values.ts';
 import type { LinkTarget, PicturePart } from '../../pictures/diagram-types.ts';
-import { createApplication } from '../application/application.ts';
+import { isBelow } from '../../api/shared/schema/field-path.ts';
+import { type Application, createApplication } from '../application/application.ts';
 import type { ObjectName } from '../application/model-types.ts';
 import type { FieldPath } from '../validation/field-ranges.ts';
 import type { ManifestFile, PlacedDocument, WrittenObject } from '../validation/warnings/written-document.ts';
@@ -30,6 +31,7 @@ export class ExplainedFiles {
   readonly #files: ReadonlyMap<string, ManifestFile>;
   readonly #origins = new Map<KubeObject, Origin>();
   readonly #lineStarts = new Map<string, readonly number[]>();
+  #application: Application | undefined;
   #pairs: ReturnType<typeof createPairs> | undefined;
 
   /** The keys are paths or URIs, with `/` between their parts. */
@@ -78,12 +80,26 @@ export class ExplainedFiles {
     return [...new Set(used.map(({ field }) => field.line))];
   }
 
-  /** The lines of the manifest at the offset that a part of its card shows. */
+  /** The lines of the manifest at the offset that a part of its card shows, or both ends of one of its links. */
   linesShownBy(file: string, offset: number, part: PicturePart | LinkTarget): readonly number[] {
-    const shown = this.#valuesAt(file, offset).filter(({ field, value }) =>
-      typeof part === 'string' ? isShownBy(field, part) : leadsTo(field, value, part),
-    );
-    return [...new Set(shown.map(({ field }) => field.line))];
+    const fields = this.#valuesAt(file, offset).map(({ field }) => field);
+    if (typeof part === 'string')
+      return [...new Set(fields.flatMap((each) => (isShownBy(each, part) ? each.line : [])))];
+    const isTarget = ({ kind, name }: ObjectName): boolean => kind === part.kind && name === part.name;
+    const [written] = this.#documentAt(file, offset)?.document.asMeant.content.objects ?? [];
+    // A reference to an object that no file has is without a partner.
+    const links =
+      written === undefined ? [] : this.#model.linksOf(written.object).filter(({ wants }) => isTarget(wants));
+    const lines = fields.flatMap(({ path, line, partners }) => {
+      const ends = path[0] === 'metadata' ? [] : partners.filter(({ object }) => isTarget(object));
+      if (ends.length === 0) return links.some((link) => isBelow(path, link.path)) ? [line] : [];
+      return [line, ...ends.flatMap((end) => (end.file === file ? end.line : []))];
+    });
+    return [...new Set(lines)];
+  }
+
+  get #model(): Application {
+    return (this.#application ??= createApplication({ objects: this.#origins.keys(), scope: 'files' }));
   }
 
   #documentAt(file: string, offset: number): PlacedDocument | undefined {
@@ -134,7 +150,7 @@ export class ExplainedFiles {
 
   #partnersAt(object: KubeObject, path: FieldPath): readonly Partner[] {
     this.#pairs ??= createPairs(
-      createApplication({ objects: this.#origins.keys(), scope: 'files' }),
+      this.#model,
       (owner, at) => valueAt(this.#origins.get(owner)?.written.manifest, at) !== undefined,
     );
     const partners = new Map<WrittenField, Partner>();
@@ -178,9 +194,8 @@ function isCommand(path: FieldPath): boolean {
 
 /** An object with errors is read with guesses in their place, and a sentence beside one would rest on that guess. */
 function isNear(fault: FieldPath, path: FieldPath): boolean {
-  const isBelow = (parent: FieldPath): boolean => parent.every((step, at) => path[at] === step);
   const parent = fault.slice(0, -1);
-  return isBelow(fault) || (parent.length > 1 && isBelow(parent) && path.length <= fault.length);
+  return isBelow(path, fault) || (parent.length > 1 && isBelow(path, parent) && path.length <= fault.length);
 }
 
 function nameOf({ kind, metadata: { namespace, name } }: KubeObject): ObjectName {
@@ -195,12 +210,4 @@ function oneLine(sentence: string): string {
 /** Many fields shape the pods, but the picture shows only how many there are. */
 function isShownBy({ part, path }: ExplainedField, clicked: PicturePart): boolean {
   return part === clicked && (part !== 'pods' || POD_COUNTS.has(path.join('.')));
-}
-
-/** An address in a variable has no partner, and neither has a reference to an object that no file has. */
-function leadsTo({ part, path, partners }: ExplainedField, value: unknown, { kind, name }: LinkTarget): boolean {
-  if (path[0] === 'metadata') return false;
-  if (partners.length > 0) return partners.some(({ object }) => object.kind === kind && object.name === name);
-  const mayName = part === 'line' || (kind === 'Service' && path.at(-1) === 'value');
-  return mayName && typeof value === 'string' && (value === name || value.split(/[^a-z\d-]/).includes(name));
 }
