@@ -1,5 +1,5 @@
 // Reads the folders of lessons and submissions from disk.
-import { existsSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import {
   checkedWarnings,

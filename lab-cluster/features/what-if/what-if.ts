@@ -1,7 +1,6 @@
 // Entry of What if: the fields of an open box, and the experiments with one of them, with the user's files, or with a
 // repair.
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
-import type { ProblemEdit } from '../../explain/judge/edits/edit-types.ts';
 import type { BoxAddress } from '../../pictures/inside/box-types.ts';
 import type {
   EditQuestion,
@@ -11,7 +10,7 @@ import type {
 } from '../../pictures/inside/what-if/change-types.ts';
 import type { WhatIfRefusal } from '../../pictures/inside/what-if/what-if-types.ts';
 import { presentOf } from './edit/copy.ts';
-import { EditNow, namedKeys } from './edit/edit-now.ts';
+import { type Edit, EditNow, namedKeys } from './edit/edit-now.ts';
 import { editFor, repairTarget, withMeasuredMemory } from './edit/proposal.ts';
 import { Experiment } from './experiment.ts';
 import { fieldName } from './fields/field.ts';
@@ -39,10 +38,15 @@ function begin(cluster: Cluster, options: ClusterOptions, question: WhatIfQuesti
 }
 
 function beginEdit(cluster: Cluster, options: ClusterOptions, question: EditQuestion): Experiment | WhatIfRefusal {
-  if ('broken' in question && cluster.objectAt(question.broken) === undefined)
-    return { stage: 'refused', reason: notFoundText(question.broken) };
-  const edit = 'files' in question ? question : repairOf(cluster, question.broken);
-  if (typeof edit === 'string') return undecided(edit);
+  if ('files' in question) return experimentWith(cluster, options, question);
+  const { broken } = question;
+  if (cluster.objectAt(broken) === undefined) return { stage: 'refused', reason: notFoundText(broken) };
+  const target = repairTarget(cluster, broken);
+  const repair = editFor(cluster, broken) ?? editFor(cluster, target);
+  return repair === undefined ? undecided(noEditText(cluster, target)) : experimentWith(cluster, options, repair);
+}
+
+function experimentWith(cluster: Cluster, options: ClusterOptions, edit: Edit): Experiment | WhatIfRefusal {
   const present = presentOf(cluster, options, namedKeys(cluster, edit));
   return typeof present === 'string' ? undecided(present) : new Experiment(new EditNow(present, edit));
 }
@@ -51,12 +55,6 @@ function notFoundText(key: string): string {
   const [plural, ...rest] = key.split('/');
   const place = rest.length > 1 ? ` in namespace ${rest[0]}` : '';
   return `${plural} "${rest.at(-1)}" not found${place}`;
-}
-
-/** Returns a sentence if there is no repair. */
-function repairOf(cluster: Cluster, key: string): ProblemEdit | string {
-  const target = repairTarget(cluster, key);
-  return editFor(cluster, key) ?? editFor(cluster, target) ?? noEditText(cluster, target);
 }
 
 function noEditText(cluster: Cluster, key: string): string {

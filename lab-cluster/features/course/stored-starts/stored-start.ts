@@ -1,6 +1,7 @@
 // Lets a lesson start from a stored state of the lesson that it continues, so that it needn't run all earlier solutions.
 // A state is used only if the scripts and the version of Kubernetes are still those that made it.
 import { DEFAULT_START_MS } from '../../../base/sim/calendar.ts';
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { latinOfBase64 } from '../../../base/text/base64.ts';
 import { hashText } from '../../../base/text/hash-text.ts';
 import type { ClusterOptions } from '../../../cluster/cluster-types.ts';
@@ -39,7 +40,7 @@ export function withStoredStart({ continues }: Lesson, options: ClusterOptions):
 function ownState(text: string, options: ClusterOptions): SavedState {
   const { calendarMs = DEFAULT_START_MS, keySecret } = options;
   const laterS = Math.floor((calendarMs - DEFAULT_START_MS) / 1000);
-  const later = (date: string): string => new Date(Date.parse(`${date}Z`) + laterS * 1000).toISOString().slice(0, 19);
+  const later = (date: string): string => new Date(parseDateMs(`${date}Z`) + laterS * 1000).toISOString().slice(0, 19);
   const state = unpackState(JSON.parse(text.replace(TIMESTAMP, later)) as PackedState);
   return withKeys(keySecret === undefined ? state : withNewKeys(state, keySecret), options);
 }
