@@ -27,6 +27,8 @@ const settings = {
   'window.commandCenter': false,
   'window.title': 'Learning Lab for Kubernetes',
   'workbench.layoutControl.enabled': false,
+  // The film switches the browser's motion on.
+  'workbench.reduceMotion': 'auto',
 };
 
 if (flags.only === undefined || flags.only === 'pod-inside') await paintPodInside();
@@ -89,6 +91,7 @@ async function shootVscode() {
   const { pictures } = await import(pathToFileURL(await bundleForNode('extension/test/drive/pictures.ts')).href);
   await withVscode({ settings }, async ({ folder, server }) => {
     const { page } = await openWorkbench(browser, server, { folder });
+    page.setDefaultTimeout(40_000);
     const shoot = (name) => page.screenshot({ path: path.join(screenshots, `${name}.png`) });
     for (const [name, take] of Object.entries(pictures)) {
       say(name);
@@ -99,8 +102,10 @@ async function shootVscode() {
     }
     await page.context().close();
   });
-  for (const name of ['first-apply', 'first-lesson'])
-    await encode(['-f', 'concat', '-i', `${name}.txt`], `${name}.gif`, ['-fps_mode', 'vfr']);
+  // Browsers slow down a GIF that has more than 50 frames a second, and 20 look smooth.
+  const frames = (name) => ['-f', 'concat', '-safe', '0', '-i', `${name}.txt`];
+  await encode(frames('first-apply'), 'first-apply.gif', ['-r', '20']);
+  await encode(frames('first-lesson'), 'first-lesson.gif', ['-fps_mode', 'vfr']);
   for (const name of ['lesson', 'drill', 'cluster-view', 'terminal', 'fault', 'application', 'editor'])
     await encodeStill(`${name}.png`);
 }

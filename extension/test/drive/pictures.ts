@@ -3,7 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { card, clusterPage, pastBar, pauseAtStep, readyPods, returnToLive } from './cluster-page.ts';
+import { card, clusterPage, pastBar, readyPods, returnToLive } from './cluster-page.ts';
 import { Film, takePicture } from './film.ts';
 import { startFirstLesson } from './home.ts';
 import { lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
@@ -11,7 +11,7 @@ import { typeInPanel, untilTerminal } from './panel-terminal.ts';
 import { SHOP } from './shop.ts';
 import { applyNew } from './starting-states.ts';
 import type { VscodeWindow } from './vscode-window.ts';
-import { clickLens, codeLens, hoverText, runCommand } from './workbench-actions.ts';
+import { clickLens, codeLens, hoverText, runCommand, typeOver, webview } from './workbench-actions.ts';
 
 /** They are taken in this order, in one window. */
 export const pictures: Readonly<Record<string, (vscode: VscodeWindow) => Promise<void>>> = {
@@ -50,16 +50,16 @@ export const pictures: Readonly<Record<string, (vscode: VscodeWindow) => Promise
     await page.locator('.xterm-rows').getByText('STATUS').waitFor();
     await takePicture(vscode, 'drill');
   },
-  async 'first-apply: the replay of the sample, its sequence diagram, and a request to its Service'(vscode) {
+  async 'first-apply: an edit and its draft, the replay of its Apply, and the page of the application'(vscode) {
     const { page } = vscode;
     await runCommand(page, 'Stop Cluster');
     await runCommand(page, 'View: Close All Editor Groups');
-    await hideSideBar(page);
-    await page.setViewportSize({ width: 1160, height: 760 });
+    await page.setViewportSize({ width: 1220, height: 760 });
     await runCommand(page, 'Open a Sample Manifest');
     await codeLens(page, 'Apply File').first().waitFor();
     await runCommand(page, 'Kubelab: Start Cluster');
     await runCommand(page, 'Open Cluster View');
+    await hideSideBar(page);
     await recordFirstApply(page, new Film(vscode, 'first-apply'));
   },
   async 'cluster-view: the step in which the scheduler chooses a node'(vscode) {
@@ -71,7 +71,7 @@ export const pictures: Readonly<Record<string, (vscode: VscodeWindow) => Promise
   },
   async 'terminal: kubectl beside the live cluster'(vscode) {
     const { page } = vscode;
-    await returnToLive(await clusterPage(page));
+    await pastBar(await clusterPage(page)).waitFor({ state: 'detached' });
     await runCommand(page, 'Open a Terminal');
     await untilTerminal(page, '$');
     await typeInPanel(page, 'kubectl get pods -o wide\n', 'NOMINATED');
@@ -137,24 +137,40 @@ async function recordFirstLesson(page: Page, film: Film): Promise<void> {
 }
 
 async function recordFirstApply(page: Page, film: Film): Promise<void> {
-  const cluster = await clusterPage(page);
-  const button = (name: string | RegExp): Locator => cluster.getByRole('button', { name });
-  await card(cluster, 'The cluster is ready').waitFor();
-  await moveSplitter(page, 490);
+  const cluster = await clusterPage(page, 'Application');
+  await moveSplitter(page, 520);
   await codeLens(page, 'not in the cluster').first().waitFor();
-  await film.click(page.locator('.codelens-decoration').filter({ hasText: 'Apply File' }), 1.5);
-  await pauseAtStep(cluster, 1);
-  await film.replay(cluster, 2);
-  await film.click(button(/^More$/), 0.2);
-  await film.click(cluster.getByRole('menuitem', { name: 'Sequence' }), 0.6);
-  await film.frame(4);
-  await button(/^Back$/).click();
-  await returnToLive(cluster);
-  await film.click(button(/^More$/), 1);
-  await film.click(cluster.getByRole('menuitem', { name: 'Send Request' }), 0.6);
-  await button('Send again').waitFor();
-  await film.replay(cluster, 1.6);
-  await returnToLive(cluster);
+  await typeOver(page, 'replicas', 'replicas: 1');
+  const drawn = (words: string): Locator => cluster.locator('text', { hasText: words }).first();
+  await drawn('1 replica').waitFor();
+  await card(cluster, 'Apply will create').waitFor();
+  await page.locator('.squiggly-error').waitFor({ state: 'detached' });
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await film.frame(0.8);
+  await page.keyboard.press('Shift+ArrowLeft');
+  await film.frame(0.5);
+  await film.record(0.4, async () => {
+    await page.keyboard.type('3');
+    await drawn('3 replicas').waitFor();
+  });
+  await page.keyboard.press('Control+s');
+  const apply = page.locator('.codelens-decoration > a').filter({ hasText: 'Apply File' });
+  await film.point(apply, 1.2);
+  await film.record(8.6, async () => {
+    await apply.click();
+    await pastBar(cluster).waitFor();
+    await pastBar(cluster).waitFor({ state: 'detached', timeout: 120_000 });
+  });
+  await clusterPage(page, 'Application');
+  await codeLens(page, /\snow$/)
+    .last()
+    .waitFor({ state: 'hidden' });
+  await film.click(codeLens(page, 'Open My App'), 0.5);
+  const app = await webview(page, '.app-page');
+  await app.frameLocator('iframe').getByText('Welcome to nginx').first().waitFor();
+  await film.frame(1.1);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await runCommand(page, 'View: Close Editor');
 }
 
 /** Drags the border between the file and the cluster view. */
