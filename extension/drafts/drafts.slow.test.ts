@@ -156,6 +156,6 @@ test('a typo in an applied file gets the card, with the words of its error', () 
     await user.replaces('replicas: 3', 'replica: 3');
     expect(await draftOf(user)).toMatchObject({
       hasError: true,
-      notice: expect.stringMatching(/^Line \d+: .*replicas/),
+      notice: expect.stringMatching(/^shop.yaml, line \d+: .*replicas/),
     });
   }));

@@ -244,18 +244,22 @@ export class Drafts implements vscode.Disposable {
       fixes: Object.fromEntries(fixes),
       ...(compared && { forecast: compared.forecast }),
       ...(requested && { isRequested: true }),
-      ...(hasError && { hasError, notice: this.#errorText() ?? preview.notice ?? '' }),
+      ...(hasError && { hasError, notice: this.#errorText(answer) ?? preview.notice ?? '' }),
     };
     this.#show(isShown ? draft : undefined);
   }
 
-  /** The first error in the file in which the user types. */
-  #errorText(): string | undefined {
+  /** The first error in the file in which the user types, if the draft has that file. */
+  #errorText({ uris }: PreviewAnswer): string | undefined {
     const uri = this.#typedIn?.uri;
-    const error = (uri === undefined ? [] : vscode.languages.getDiagnostics(uri)).find(
-      ({ source, severity }) => source === 'kubelab' && severity === vscode.DiagnosticSeverity.Error,
-    );
-    return error && `Line ${error.range.start.line + 1}: ${error.message} The picture shows the last valid version.`;
+    const file = Object.keys(uris).find((name) => uris[name] === String(uri));
+    if (uri === undefined || file === undefined) return undefined;
+    const error = vscode.languages
+      .getDiagnostics(uri)
+      .find(({ source, severity }) => source === 'kubelab' && severity === vscode.DiagnosticSeverity.Error);
+    if (error === undefined) return undefined;
+    const place = `${file}, line ${error.range.start.line + 1}`;
+    return `${place}: ${error.message.replace(/\.?$/, '.')} The picture shows the last valid version.`;
   }
 
   /** Only the user's own change gives the card to the draft. */

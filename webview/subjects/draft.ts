@@ -14,6 +14,7 @@ import { type Caption, type Cell, type Linked, type Offer, plainCaption } from '
 import { draftDiagram, plannedProblems } from '../store/draft-diagram.ts';
 import { ADVICE } from '../store/facts.ts';
 import { plural } from '../store/format.ts';
+import { markedText } from '../store/steps.ts';
 import type { UserActions } from '../store/user-actions.ts';
 import { noteText } from '../store/verdicts.ts';
 import { live, type ViewData } from '../store/view-data.ts';
@@ -41,7 +42,7 @@ export const draft = defineScene<DraftSubject>({
     if (shown === undefined) return { ...plainCaption, icon: 'file', text: '' };
     // The forecast and the problems are those of an earlier text.
     if (shown.hasError && card === undefined)
-      return { ...plainCaption, icon: 'file', tone: 'waiting', text: shown.notice ?? '' };
+      return { ...plainCaption, icon: 'file', tone: 'waiting', text: markedText([shown.notice ?? '']) };
     const links = offersOf(shown, view);
     if (problem !== undefined && (card !== undefined || shown.forecast?.outcome !== 'rejected'))
       return { ...mistakeCaption(problem, shown, links), problem: { index, of: problems.length } };
