@@ -6,9 +6,8 @@ import { packState } from '../../cluster/saved/volumes/packed-state.ts';
 import { solvedCluster } from '../../features/course/lesson-run.ts';
 import { storedKeyOf } from '../../features/course/stored-starts/stored-start.ts';
 
-/** The earlier lessons start quickly enough, and the one about the scheduler reads the events of the one before it. */
+/** A resumed cluster counts as started when its nodes are ready, and before these lessons it has no pod network. */
 export const STORED_STARTS = [
-  'lessons/86-build-pod-network',
   'lessons/87-build-services',
   'lessons/88-build-load-balancer',
   'lessons/89-build-high-availability',
