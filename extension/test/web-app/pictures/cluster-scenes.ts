@@ -209,7 +209,7 @@ async function replayedStep(tab: PageTab, step: number): Promise<Frame> {
 async function loseControlPlaneNode(tab: PageTab): Promise<Frame> {
   await runCommand(await ready(tab), 'Create Cluster from a Preset', 'stacked');
   await button(tab, 'Replace Cluster').click();
-  await tab.untilTerminalShows(/next cluster.*\$/);
+  await tab.untilTerminalShows(/has stopped.*\$/);
   await run(tab, 'kubelab machine control-plane-2 off; sleep 8');
   return liveView(tab, 'Architecture');
 }

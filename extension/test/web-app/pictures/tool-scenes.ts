@@ -1,14 +1,16 @@
 // The scenes of the editor, the terminal, the debugger, rehearsals and links.
 import { deploymentText, serviceText, together } from '../../manifests.ts';
 import { openText, ready, runCommand, shareCluster } from '../file-steps.ts';
-import { largeView, moveSplitter, PLAYGROUND, pane, run, type Scene, startSample } from './scene.ts';
+import { largeView, moveSplitter, PLAYGROUND, pane, run, type Scene, startSample, viewTab } from './scene.ts';
 
 export const toolScenes: Readonly<Record<string, Scene>> = {
   chart: {
     address: PLAYGROUND,
     window: [1000, 620],
     async act(tab) {
-      await runCommand(await ready(tab), 'Open a Sample Chart');
+      // A chart has no draft, and an empty Application picture never counts as drawn.
+      await viewTab(await ready(tab), 'Architecture');
+      await runCommand(tab, 'Open a Sample Chart');
       await tab.editor.getByText('ClusterIP').waitFor();
       await moveSplitter(tab, 'Width of the lesson', 720);
       await tab.replaceText((await tab.copyText()).replace('ClusterIP', 'Cluster'));
