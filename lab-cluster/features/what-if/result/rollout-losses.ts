@@ -11,7 +11,7 @@ import { measuresOf } from './measures.ts';
 import type { ReadingPair } from './readings.ts';
 
 /** Two rollouts of the same pods differ by chance, so an edit must lose clearly more. */
-const MARGINS = { oneSeed: 3, moreSeeds: 1.5 };
+const MARGIN = 1.5;
 const LOSSES = measuresOf('copy', '').filter(({ id }) => id === 'failed' || id === 'downtime');
 
 /**
@@ -25,13 +25,12 @@ export function blameFor(
   const plain = readings.flatMap(([, { ofPlainRollout }]) => ofPlainRollout?.[measure.id] ?? []);
   if (plain.length === 0 || after.every((value) => value === 0)) return undefined;
   const worst = Math.max(...plain);
-  const margin = readings.length === 1 ? MARGINS.oneSeed : MARGINS.moreSeeds;
-  return worst === 0 || Math.min(...after) > worst * margin + (measure.least ?? 1) ? 'edit' : 'rollout';
+  return worst === 0 || Math.min(...after) > worst * MARGIN + (measure.least ?? 1) ? 'edit' : 'rollout';
 }
 
 /**
- * Whether the newest pair has a loss that a plain rollout may explain. Once several seeds blame the rollout for a
- * measure, no further one can change that.
+ * Whether the newest pair has a loss that a plain rollout may explain. Once the rollout is to blame for a measure, no
+ * further seed can change that.
  */
 export function needsPlainRollout(readings: readonly ReadingPair[]): boolean {
   const { figures = {} } = readings.at(-1)?.[1] ?? {};
