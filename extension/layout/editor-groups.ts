@@ -29,9 +29,11 @@ export function totalPx(parts: readonly GridPart[] = []): number {
 
 /** The width of each group, in the order of their columns. A grid of only rows doesn't tell its width. */
 export function widthsOf({ orientation, groups }: Grid, widthPx?: number): readonly (number | undefined)[] {
+  const isSideBySide = orientation === 0;
+  const across = isSideBySide ? 1 : 0;
   return groups.flatMap(({ size, groups: inner }) => {
-    const ownPx = orientation === 0 ? size : widthPx;
-    return inner === undefined ? [ownPx] : widthsOf({ orientation: orientation === 0 ? 1 : 0, groups: inner }, ownPx);
+    const ownPx = isSideBySide ? size : widthPx;
+    return inner === undefined ? [ownPx] : widthsOf({ orientation: across, groups: inner }, ownPx);
   });
 }
 

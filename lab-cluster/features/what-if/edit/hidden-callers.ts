@@ -7,7 +7,7 @@ import { type PlacedContainer, workloadOf } from '../../../manifests/application
 import type { EditedObject } from './applied-edit.ts';
 import { userObjects } from './concerned.ts';
 
-/** The keys of all workloads with a script, if the edit takes a port from a Service. Test requests show other edits. */
+/** The keys of the workloads whose command is a shell or a script, if the edit takes a port from a Service. */
 export function hiddenCallers(cluster: Cluster, edited: readonly EditedObject[]): readonly string[] {
   if (!edited.some(losesPort)) return [];
   return [...userObjects(cluster)].flatMap(([key, object]) =>

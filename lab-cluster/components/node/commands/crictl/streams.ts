@@ -38,7 +38,8 @@ export const logs: CriCommand = {
     for (let container = table.containers.get(id); container !== undefined; container = table.containers.get(id)) {
       const lines = loggedBetween(table, container, pod, fromUs, clock.nowUs);
       fromUs = clock.nowUs;
-      const text = joinLog(tail >= 0 ? tailOf(lines, tail) : lines, call.has('timestamps') ? stamp : undefined);
+      const shown = tail >= 0 ? tailOf(lines, tail) : lines;
+      const text = joinLog(shown, call.has('timestamps') ? stamp : undefined);
       if (text !== '') yield* call.process.print(toBytes(text));
       if (!call.has('follow') || container.state === 'exited') break;
       tail = -1;
