@@ -75,7 +75,7 @@ export function podDoubts(copy: EditedCopy): readonly RunProblem[] {
 
 /**
  * The workloads that would get new pods after a deletion, and that have yet to start a container with their edited
- * ConfigMap or Secret. A script that may call an edited port counts too.
+ * ConfigMap or Secret. A program that may call an edited port counts too.
  */
 export function staleWorkloads(copy: EditedCopy): readonly KubeObject[] {
   const { cluster, judged } = copy;

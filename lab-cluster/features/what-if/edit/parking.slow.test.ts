@@ -82,10 +82,22 @@ test('a parked application answers a call that no setting shows', async () => {
   expect(await lab.tryEdit(application('web', { pod }))).toMatchObject({ ending: 'healthy' });
 });
 
+const CALL_AT_START = 'wget -qO- -T 2 http://$WEB_SERVICE_HOST:80 || exit 1; sleep infinity';
+const CALL_LATER = 'a=we; while true; do sleep 600; wget -qO- -T 2 http://$a""b || exit 1; done';
+const PYTHON_CALL = 'import time, urllib.request as r; r.urlopen("http://" + "we" + "b", timeout=2); time.sleep(99999)';
+const BUILD_CLIENT = `mkdir client; cd client
+echo '${CALL_AT_START}' > start.sh
+printf 'FROM busybox:1.36\\nCOPY start.sh /\\nENTRYPOINT ["sh", "/start.sh"]\\n' > Dockerfile
+docker build -t localhost:5000/client:1 .
+docker push localhost:5000/client:1`;
+
 test.each([
-  ['after a long sleep', 'a=we; while true; do sleep 600; wget -qO- -T 2 http://$a""b || exit 1; done'],
-  ['only when it starts', 'wget -qO- -T 2 http://$WEB_SERVICE_HOST:80 || exit 1; sleep infinity'],
-])('a new port fails if a script calls the old one %s', async (_, script) => {
+  ['a script after a long sleep', `image: "busybox:1.36", command: [sh, -c, '${CALL_LATER}']`, ''],
+  ['a script when it starts', `image: "busybox:1.36", command: [sh, -c, '${CALL_AT_START}']`, ''],
+  ['a line of Python', `image: "python:3.12", command: [python, -c, '${PYTHON_CALL}']`, ''],
+  ['a line of Python in args', `image: "python:3.12", args: [python, -c, '${PYTHON_CALL}']`, ''],
+  ['the entry point of a built image', 'image: "localhost:5000/client:1"', BUILD_CLIENT],
+])('a new port fails if the old one is called by %s', async (_, container, preparation) => {
   const client = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: client}
@@ -93,10 +105,11 @@ spec:
   selector: {matchLabels: {app: client}}
   template:
     metadata: {labels: {app: client}}
-    spec: {containers: [{name: main, image: "busybox:1.36", command: [sh, -c, '${script}']}]}
+    spec: {containers: [{name: main, ${container}}]}
 `;
   const lab = labWith(application('web'));
-  lab.run(`kubectl apply -f - <<'END'\n${client}END\nsleep 40`);
+  lab.run(`${preparation}\nkubectl apply -f - <<'END'\n${client}END\nsleep 90`);
+  expect(lab.run('kubectl get pods -l app=client')).toMatch(/1\/1 +Running +0 /);
   const edit = application('web').replace('{port: 80}', '{port: 8080, targetPort: 80}');
   expect(await lab.tryEdit(edit)).toMatchObject({
     result: 'failed',
