@@ -176,9 +176,29 @@ export function serveExtension(api: Partial<ExtensionApi>, post: (message: RpcMe
   return { take: connect(api, post).take };
 }
 
-/** birpc keeps a thrown error in this field. */
+/** The error of a call that was under way when its cluster ended. The view may show the next cluster by then. */
+export class ClusterEnded extends Error {
+  constructor() {
+    super('The cluster ended before it answered.');
+  }
+}
+
+/** birpc keeps a thrown error in the field `e`. */
 interface Frame {
   readonly e?: unknown;
+  readonly hasClusterEnded?: boolean;
+}
+
+/** JSON would turn an error into an empty object. */
+function serialize(frame: Frame): Frame {
+  const { e: error } = frame;
+  if (!(error instanceof Error)) return frame;
+  return { ...frame, e: error.message, hasClusterEnded: error instanceof ClusterEnded };
+}
+
+function deserialize(frame: Frame): Frame {
+  if (typeof frame.e !== 'string') return frame;
+  return { ...frame, e: frame.hasClusterEnded === true ? new ClusterEnded() : new Error(frame.e) };
 }
 
 function connect(own: Partial<ExtensionApi>, post: (message: RpcMessage) => void) {
@@ -188,9 +208,8 @@ function connect(own: Partial<ExtensionApi>, post: (message: RpcMessage) => void
     on: (listener) => void (receive = listener),
     // What every object inherits, such as `constructor`, is no part of the interface.
     resolver: (name, found) => (Object.hasOwn(own, name) ? found : undefined),
-    // JSON would turn an error into an empty object.
-    serialize: (frame: Frame) => (frame.e instanceof Error ? { ...frame, e: frame.e.message } : frame),
-    deserialize: (frame: Frame) => (typeof frame.e === 'string' ? { ...frame, e: new Error(frame.e) } : frame),
+    serialize,
+    deserialize,
     // A request to a paused cluster waits until the user resumes it.
     timeout: -1,
   });

@@ -352,6 +352,3 @@ export function clockText(timeUs: number, precise = false): string {
 export function labClock({ timeUs, paused, speed }: Pick<LabState, 'timeUs' | 'paused' | 'speed'>): string {
   return clockText(timeUs, paused || (speed !== 'max' && speed < 1));
 }
-
-/** The error of a call that was under way when its cluster ended. The view may show the next cluster by then. */
-export const CLUSTER_ENDED = 'The cluster ended before it answered.';

@@ -1,7 +1,6 @@
 // Passes the cluster's feeds on to the page of the cluster view, and the page's calls on to the cluster.
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
-import type { LabCall } from '../../webview/extension-api.ts';
-import { CLUSTER_ENDED } from '../../webview/protocol.ts';
+import { ClusterEnded, type LabCall } from '../../webview/extension-api.ts';
 import { componentId } from '../explorer/tree-node.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { WorkerGone } from '../lab/worker-channel.ts';
@@ -60,7 +59,7 @@ export class LabRelay implements vscode.Disposable {
 
   call(call: LabCall): Promise<unknown> {
     return this.#answer(call).catch((error: unknown) => {
-      throw error instanceof WorkerGone ? new Error(CLUSTER_ENDED) : error;
+      throw error instanceof WorkerGone ? new ClusterEnded() : error;
     });
   }
 
