@@ -18,12 +18,13 @@ test('a rewind to before a reload, and into the starting state', async () => {
   expect([marksIn(grade)[0], grade.notes]).toEqual(['11', []]);
 });
 
-test('work on a stored start replays exactly, also after a reload', async () => {
+test('work on a stored start replays exactly, also after a reload and on another computer', async () => {
   const folder = lessonFiles(`${COURSE_FOLDER}lessons/89-build-high-availability`);
   const learner = new Learner('Learner 4', folder);
   await learner.start();
   await learner.type('kubelab machine control-plane off; curl 10.0.250.1');
   await learner.reload();
+  await learner.move();
   const handIn = await learner.handIn('lesson/build-high-availability');
   const grade = gradeHandIn(handIn, [{ folder }]);
   expect([marksIn(grade), grade.notes]).toEqual([learner.seen.filter(Boolean), []]);

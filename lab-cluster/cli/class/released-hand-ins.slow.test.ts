@@ -43,6 +43,7 @@ test.for([
   ['crictl-task', '0.39.0', 4, 4],
   ['milestone', '0.39.0', 2, 2],
   ['exam', '0.39.0', 17, 100],
+  ['stored-start', '0.51.0', 2, 7],
 ] as const)('the %s of %s earns %d of %d', async ([kind, release, points, maxPoints], { annotate }) => {
   const text = saved(`migrations/testdata/saved-by-${release}/hand-ins/${kind}`);
   const rows = await rowsOf(text);
