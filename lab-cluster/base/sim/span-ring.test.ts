@@ -98,3 +98,15 @@ test('the hash depends on each fact of an effect', () => {
   });
   expect(new Set(hashes).size).toBe(changes.length);
 });
+
+test('the trace stops growing for old spans, and grows again for a burst of new ones', () => {
+  const trace = new TraceStore(262_144, 1);
+  const shared = lane();
+  const timesUs = Array.from({ length: 200_000 }, (_, index) => Math.min(index, 100_000) * 10_000_000);
+  for (const atUs of timesUs.slice(0, 100_000)) start(trace, atUs, false, shared);
+  expect([...trace.newestFirst()]).toHaveLength(65_536);
+  for (const atUs of timesUs.slice(100_000)) start(trace, atUs, false, shared);
+  const kept = Array.from(trace.newestFirst(), ({ startUs }) => startUs).reverse();
+  expect(kept.length).toBeGreaterThan(100_000);
+  expect(kept.join()).toBe(timesUs.slice(-kept.length).join());
+});

@@ -17,6 +17,9 @@ export interface SpanRecord {
 }
 
 const FIRST_CAPACITY = 4096;
+/** Beyond this, the ring grows only to keep recent spans. Otherwise a crash loop would make it grow for over a week. */
+const LASTING_CAPACITY = 65_536;
+const RECENT_US = 24 * 3600 * 1_000_000;
 const NOTHING: SpanEnd = Object.freeze({});
 
 export class SpanRing {
@@ -26,15 +29,16 @@ export class SpanRing {
   #end = new Float64Array(FIRST_CAPACITY);
   #cause = new Float64Array(FIRST_CAPACITY);
   #kind = new Uint8Array(FIRST_CAPACITY);
-  readonly #activity: Activity[] = [];
-  readonly #object: string[] = [];
-  readonly #details: (SpanEnd | undefined)[] = [];
+  #activity: Activity[] = [];
+  #object: string[] = [];
+  #details: (SpanEnd | undefined)[] = [];
   /**
    * Code and revision of each span, 0 if absent. Most spans end with only these two, so they need no object in
    * `#details`.
    */
   #code = new Int32Array(FIRST_CAPACITY);
   #revision = new Float64Array(FIRST_CAPACITY);
+  #oldest = 0;
   /** Number of the next span. */
   next = 0;
 
@@ -43,7 +47,7 @@ export class SpanRing {
   }
 
   get oldest(): number {
-    return Math.max(0, this.next - this.#capacity);
+    return this.#oldest;
   }
 
   append(
@@ -54,7 +58,10 @@ export class SpanRing {
     object: string,
     causes?: readonly SpanId[],
   ): number {
-    if (this.next === this.#capacity && this.#capacity < this.#limit) this.#grow();
+    if (this.next - this.#oldest === this.#capacity) {
+      if (this.#mayGrow(nowUs)) this.#grow();
+      else this.#oldest++;
+    }
     const number = this.next++;
     const i = number % this.#capacity;
     this.#start[i] = nowUs;
@@ -120,24 +127,29 @@ export class SpanRing {
     return low;
   }
 
-  /** Called only before the ring first wraps, so that each row keeps its index. */
+  #mayGrow(nowUs: Micros): boolean {
+    if (this.#capacity === this.#limit) return false;
+    const oldestUs = this.#start[this.#oldest % this.#capacity] as number;
+    return this.#capacity < LASTING_CAPACITY || nowUs - oldestUs < RECENT_US;
+  }
+
   #grow(): void {
-    this.#capacity = Math.min(this.#capacity * 2, this.#limit);
-    const wider = (column: Float64Array): Float64Array<ArrayBuffer> => {
-      const next = new Float64Array(this.#capacity);
-      next.set(column);
-      return next;
+    const before = this.#capacity;
+    const after = Math.min(before * 2, this.#limit);
+    const moved = <T extends Record<number, unknown>>(column: T, wider: T): T => {
+      for (let number = this.#oldest; number < this.next; number++) wider[number % after] = column[number % before];
+      return wider;
     };
-    this.#start = wider(this.#start);
-    this.#end = wider(this.#end);
-    this.#cause = wider(this.#cause);
-    this.#revision = wider(this.#revision);
-    const codes = new Int32Array(this.#capacity);
-    codes.set(this.#code);
-    this.#code = codes;
-    const kinds = new Uint8Array(this.#capacity);
-    kinds.set(this.#kind);
-    this.#kind = kinds;
+    this.#capacity = after;
+    this.#start = moved(this.#start, new Float64Array(after));
+    this.#end = moved(this.#end, new Float64Array(after));
+    this.#cause = moved(this.#cause, new Float64Array(after));
+    this.#revision = moved(this.#revision, new Float64Array(after));
+    this.#code = moved(this.#code, new Int32Array(after));
+    this.#kind = moved(this.#kind, new Uint8Array(after));
+    this.#activity = moved(this.#activity, new Array(after));
+    this.#object = moved(this.#object, new Array(after));
+    this.#details = moved(this.#details, new Array(after));
   }
 }
 

@@ -52,7 +52,7 @@ const noTerms: readonly PodAffinityTerm[] = [];
  * Each run of a CronJob has labels of its own. Two shapes for equal labels cost only time, so a full table starts
  * again.
  */
-const MAX_SHAPES = 10_000;
+const MAX_SHAPES = 4096;
 
 /** Returns the same shape for all pods with equal labels and namespace. */
 export class ShapeTable {
