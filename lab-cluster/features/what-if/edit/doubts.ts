@@ -15,12 +15,14 @@ import { storeKeyOf, workloadsOf } from '../../runner/waiting.ts';
 import { healthOf, type RunProblem } from '../result/problems.ts';
 import { podsOf } from '../run/workload-pods.ts';
 import type { EditedObject } from './applied-edit.ts';
-import { hiddenCallers } from './hidden-callers.ts';
+import { losesPort } from './hidden-callers.ts';
 
 export interface EditedCopy {
   readonly cluster: Cluster;
   readonly edited: readonly EditedObject[];
   readonly judged: readonly string[];
+  /** The keys of the workloads that may call a port which the edit has taken from a Service. */
+  readonly callers: readonly string[];
   readonly atUs: number;
   /** The UIDs of the pods that it had before the edit. */
   readonly oldPods: ReadonlySet<string>;
@@ -80,29 +82,30 @@ export function podDoubts(copy: EditedCopy): readonly RunProblem[] {
 export function staleWorkloads(copy: EditedCopy): readonly KubeObject[] {
   const { cluster, judged } = copy;
   const objects = workloadsOf({ cluster, keys: judged }).map(({ object }) => object);
-  const callers = hiddenCallers(cluster, copy.edited);
-  const service = copy.edited.find(({ after }) => after.kind === 'Service')?.after;
   return objects.filter((object) => {
     if (!ROLLING_KINDS.includes(object.kind)) return false;
     const key = storeKeyOf(cluster, object);
-    const source = editedData(object, copy) ?? (callers.includes(key) ? service : undefined);
+    const source = editedInput(object, copy);
     const pods = podsOf(cluster, key);
     return source !== undefined && pods.length > 0 && !pods.some((pod) => hasStartedWith(source, pod, copy));
   });
 }
 
-/** The workload itself if its pods' spec has changed, or else an edited ConfigMap or Secret that it uses. */
-function changedSource(
-  { object, spec }: Workload,
-  pods: readonly Pod[],
-  { cluster, edited }: EditedCopy,
-): KubeObject | undefined {
+/** The workload itself if its pods' spec has changed, or else an edited object that it uses. */
+function changedSource({ object, spec }: Workload, pods: readonly Pod[], copy: EditedCopy): KubeObject | undefined {
+  const { cluster, edited } = copy;
   const own = edited.find(({ key }) => key === storeKeyOf(cluster, object));
   const hasNewSpec =
     own !== undefined && !deepEqual(own.before && workloadOf(own.before)?.spec, workloadOf(own.after)?.spec ?? spec);
   if (hasNewSpec && !(object.kind === 'Deployment' && pods.some((pod) => runsTemplate(cluster, pod, spec))))
     return object;
-  return editedData(object, { cluster, edited });
+  return editedInput(object, copy);
+}
+
+/** An edited ConfigMap or Secret that the workload uses, or a Service whose lost port it may call. */
+function editedInput(workload: KubeObject, copy: EditedCopy): KubeObject | undefined {
+  const isCaller = copy.callers.includes(storeKeyOf(copy.cluster, workload));
+  return editedData(workload, copy) ?? (isCaller ? copy.edited.find(losesPort)?.after : undefined);
 }
 
 /** An edited ConfigMap or Secret that the workload uses. */

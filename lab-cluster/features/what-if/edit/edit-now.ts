@@ -26,7 +26,7 @@ import { isForClients } from '../subject.ts';
 import { type AppliedEdit, applyFiles, applyRepair, type EditedObject } from './applied-edit.ts';
 import { concernedKeys, userObjects } from './concerned.ts';
 import { type Present, sizeObstacle, startCopy } from './copy.ts';
-import { type EditedCopy, podDoubts, ruleDoubts, staleWorkloads, unrepeatedDoubts } from './doubts.ts';
+import { type EditedCopy, editedData, podDoubts, ruleDoubts, staleWorkloads, unrepeatedDoubts } from './doubts.ts';
 import { triedEdit } from './edited-fields.ts';
 import { hiddenCallers } from './hidden-callers.ts';
 import { beyondEdit, type Parked, undisturbed } from './parking.ts';
@@ -108,14 +108,14 @@ export class EditNow implements Scenario {
     yield* before.runTo(cluster.nowUs);
     this.share = 0.6;
     const keys = edited.map(({ key }) => key);
-    const callers = hiddenCallers(cluster, edited).filter((key) => !present.objects.troubled.includes(key));
+    const callers = hiddenCallers(cluster, edited).filter((key) => !present.objects.broken.includes(key));
     const concerned = [
       ...new Set([...concernedKeys(cluster, keys), ...concernedKeys(before.cluster, keys), ...callers]),
     ];
     const services = concerned.filter((key) => takesRequests(before.cluster, key)).slice(0, MAX_SERVICES);
     const runs = calm === undefined ? [before, after] : [after];
     for (const run of runs) sendRequests(run, services, atUs);
-    const copy = { cluster, edited, judged: concerned, atUs, oldPods };
+    const copy = { cluster, edited, judged: concerned, callers, atUs, oldPods };
     yield* settle({ before, after, runs }, copy);
     const unparkDisturbed = (): boolean => this.#keepParked(undisturbed(this.#present.parked, cluster));
     if (unparkDisturbed()) return yield* this.runPair(variant, calm);
@@ -203,8 +203,13 @@ export class EditNow implements Scenario {
 }
 
 function addedPods({ before, after }: EditedObject): number {
-  const replicasOf = (object: unknown): number => Number(valueAt(object, ['spec', 'replicas']) ?? 0);
-  return workloadOf(after) === undefined ? 0 : Math.max(0, replicasOf(after) - replicasOf(before));
+  return workloadOf(after) === undefined ? 0 : Math.max(0, podsAtOnce(after) - podsAtOnce(before));
+}
+
+function podsAtOnce(workload: unknown): number {
+  const spec = valueAt(workload, ['spec', 'jobTemplate', 'spec']) ?? valueAt(workload, ['spec']);
+  const wanted = Number(valueAt(spec, ['replicas']) ?? valueAt(spec, ['parallelism']) ?? 0);
+  return Math.min(wanted, Number(valueAt(spec, ['completions']) ?? wanted));
 }
 
 function sendRequests(run: CopyRun, services: readonly string[], editUs: number): void {
@@ -221,9 +226,14 @@ function* restartStalePods(run: CopyRun, copy: EditedCopy): Steps<readonly Resul
   const stale = staleWorkloads(copy);
   if (stale.length === 0) return [];
   run.stopTraffic();
-  yield* awaited(deletePodsOf(cluster, api, stale));
-  yield* run.runTo(cluster.nowUs + AFTERWARDS_US);
-  yield* passing(untilOver(run, copy), run);
+  const readers = stale.filter((workload) => editedData(workload, copy) !== undefined);
+  // Callers restart one by one. Otherwise one could fail just because another one, which it calls, is restarting too.
+  const callers = stale.filter((workload) => !readers.includes(workload)).map((workload) => [workload]);
+  for (const workloads of [readers, ...callers].filter((each) => each.length > 0)) {
+    yield* awaited(deletePodsOf(cluster, api, workloads));
+    yield* run.runTo(cluster.nowUs + AFTERWARDS_US);
+    yield* passing(untilOver(run, copy), run);
+  }
   yield* passing(untilProgramsRun({ cluster, keys: copy.judged, stepSeconds: 2 }), run);
   const text = `Running pods may never notice an edited ConfigMap, Secret or port, so the copy also restarted the pods of ${listed(stale.map(titleOf))}.`;
   return [{ text, brief: 'pods restarted after the edit' }];

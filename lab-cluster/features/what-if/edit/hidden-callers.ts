@@ -2,13 +2,22 @@
 // calls, and may call it only when it starts, or after a long sleep.
 import type { Service } from '../../../api/core/service/types.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
-import { commandLinesOf } from '../../../manifests/application/hazards/reading/command-lines.ts';
+import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
+import {
+  baseName,
+  type CommandLine,
+  commandLinesOf,
+} from '../../../manifests/application/hazards/reading/command-lines.ts';
 import { imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
 import { filesOf, mountsOf } from '../../../manifests/application/hazards/reading/mounts.ts';
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import { type PlacedContainer, type Workload, workloadOf } from '../../../manifests/application/workload.ts';
 import type { EditedObject } from './applied-edit.ts';
 import { userObjects } from './concerned.ts';
+
+/** A debugging pod often runs nothing but these. */
+const QUIET_PROGRAMS = ['sleep', 'tail', 'cat', 'echo', 'date', 'touch', 'true', ':', 'exit'];
+const CLIENT_PROGRAMS = ['curl', 'wget', 'nc'];
 
 /** The keys of the workloads that run the user's own code, if the edit takes a port from a Service. */
 export function hiddenCallers(cluster: Cluster, edited: readonly EditedObject[]): readonly string[] {
@@ -20,20 +29,29 @@ export function hiddenCallers(cluster: Cluster, edited: readonly EditedObject[])
   });
 }
 
-function losesPort({ before, after }: EditedObject): boolean {
+export function losesPort({ before, after }: EditedObject): boolean {
   if (before?.kind !== 'Service') return false;
-  const kept = new Set((after as Service).spec.ports?.map(({ port }) => port));
-  return (before as Service).spec.ports?.some(({ port }) => !kept.has(port)) === true;
+  const kept = portsOf(after as Service);
+  return portsOf(before as Service).some((port) => !kept.includes(port));
+}
+
+function portsOf({ spec }: Service): readonly string[] {
+  return (spec.ports ?? []).map(({ port, protocol }) => `${port}/${protocol}`);
 }
 
 /** The code may be in a built image, on a command line, or in a mounted script that the image's entry point runs. */
 function runsOwnCode(placed: PlacedContainer, workload: Workload, around: Surroundings): boolean {
   const { definition, traits } = imageOf(placed.container, around);
   if (traits?.built !== undefined) return true;
-  const hasOwnCommand = commandLinesOf(placed).some(({ use, shell, hasProgram }) => {
-    const replacesProgram = definition !== undefined && (hasProgram || definition.args === 'command');
-    return shell !== undefined || (use === 'start' && replacesProgram);
-  });
   const files = mountsOf(placed, workload).flatMap((mount) => [...(filesOf(mount, workload, around)?.keys() ?? [])]);
-  return hasOwnCommand || files.some((name) => name.endsWith('.sh'));
+  return commandLinesOf(placed).some((line) => mayCall(line, definition)) || files.some((name) => name.endsWith('.sh'));
+}
+
+function mayCall({ use, shell, hasProgram, statements }: CommandLine, image: ImageDefinition | undefined): boolean {
+  const programs = statements?.flatMap(({ words }) => words.slice(0, 1).map(baseName));
+  const isQuiet = programs?.every((program) => QUIET_PROGRAMS.includes(program)) === true;
+  if (isQuiet || shell?.operands.length === 0) return false;
+  if (shell !== undefined) return true;
+  if (use !== 'start') return CLIENT_PROGRAMS.includes(programs?.[0] ?? '');
+  return image !== undefined && (hasProgram || image.args === 'command' || image.entrypoint !== undefined);
 }

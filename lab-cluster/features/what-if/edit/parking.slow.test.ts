@@ -91,14 +91,11 @@ printf 'FROM busybox:1.36\\nCOPY start.sh /\\nENTRYPOINT ["sh", "/start.sh"]\\n'
 docker build -t localhost:5000/client:1 .
 docker push localhost:5000/client:1`;
 
-test.each([
-  ['a script after a long sleep', `image: "busybox:1.36", command: [sh, -c, '${CALL_LATER}']`, ''],
-  ['a script when it starts', `image: "busybox:1.36", command: [sh, -c, '${CALL_AT_START}']`, ''],
-  ['a line of Python', `image: "python:3.12", command: [python, -c, '${PYTHON_CALL}']`, ''],
-  ['a line of Python in args', `image: "python:3.12", args: [python, -c, '${PYTHON_CALL}']`, ''],
-  ['the entry point of a built image', 'image: "localhost:5000/client:1"', BUILD_CLIENT],
-])('a new port fails if the old one is called by %s', async (_, container, preparation) => {
-  const client = `apiVersion: apps/v1
+const NEW_PORT = application('web').replace('{port: 80}', '{port: 8080, targetPort: 80}');
+const shellScript = (text: string): string => `image: "busybox:1.36", command: [sh, -c, '${text}']`;
+const barePod = (container: string): string =>
+  `{apiVersion: v1, kind: Pod, metadata: {name: client}, spec: {containers: [{name: main, ${container}}]}}\n`;
+const client = (container: string): string => `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: client}
 spec:
@@ -107,19 +104,56 @@ spec:
     metadata: {labels: {app: client}}
     spec: {containers: [{name: main, ${container}}]}
 `;
+const applying = (manifest: string): string => `kubectl apply -f - <<'END'\n${manifest}END\nsleep 90`;
+
+test.each([
+  ['a script after a long sleep', shellScript(CALL_LATER), ''],
+  ['a script when it starts', shellScript(CALL_AT_START), ''],
+  ['a line of Python', `image: "python:3.12", command: [python, -c, '${PYTHON_CALL}']`, ''],
+  ['a line of Python in args', `image: "python:3.12", args: [python, -c, '${PYTHON_CALL}']`, ''],
+  ['the entry point of a built image', 'image: "localhost:5000/client:1"', BUILD_CLIENT],
+])('a new port fails if the old one is called by %s', async (_, container, preparation) => {
   const lab = labWith(application('web'));
-  lab.run(`${preparation}\nkubectl apply -f - <<'END'\n${client}END\nsleep 90`);
+  lab.run(`${preparation}\n${applying(client(container))}`);
   expect(lab.run('kubectl get pods -l app=client')).toMatch(/1\/1 +Running +0 /);
-  const edit = application('web').replace('{port: 80}', '{port: 8080, targetPort: 80}');
-  expect(await lab.tryEdit(edit)).toMatchObject({
+  expect(await lab.tryEdit(NEW_PORT)).toMatchObject({
     result: 'failed',
     problems: [{ object: 'deployments/default/client' }],
   });
 });
 
+test('a new port fails if its caller has restarted lately', async () => {
+  const lab = labWith(application('web', { replicas: 0 }));
+  lab.run(`kubectl apply -f - <<'END'\n${client(shellScript(CALL_AT_START))}END
+sleep 15; kubectl scale deployment web --replicas=1; sleep 60`);
+  expect(lab.run('kubectl get pods -l app=client')).toMatch(/1\/1 +Running +[1-9]/);
+  expect(await lab.tryEdit(NEW_PORT)).toMatchObject({ result: 'failed' });
+});
+
+test.each([
+  ['may call the old one is a question', shellScript(CALL_AT_START), 'not-judged'],
+  ['only sleeps passes', 'image: "busybox:1.36", command: [sleep, "3600"]', 'passed'],
+  ['only prints passes', shellScript('while true; do echo hello; sleep 5; done'), 'passed'],
+])('a new port beside a bare pod that %s', async (_, container, result) => {
+  const lab = labWith(application('web'));
+  lab.run(applying(barePod(container)));
+  expect(await lab.tryEdit(NEW_PORT)).toMatchObject({ result });
+});
+
+test('removing an unused port passes, although the server and its caller both run their own code', async () => {
+  const server = application('web', { image: 'python:3.12', container: 'command: [python, -m, http.server, "80"]' });
+  const withPorts = (ports: string): string => server.replace('{port: 80}', ports);
+  const lab = labWith(withPorts('{name: http, port: 80}, {name: spare, port: 9090, targetPort: 80}'));
+  lab.run(applying(client(shellScript(CALL_AT_START))));
+  expect(await lab.tryEdit(withPorts('{name: http, port: 80}'))).toMatchObject({ result: 'passed' });
+});
+
 test('an edit that adds too many pods is refused', async () => {
   const lab = labWith(application('web'));
   expect(await lab.tryEdit(application('web', { replicas: 5_000 }))).toContain('What if runs at most 300');
+  const template = '{spec: {restartPolicy: Never, containers: [{name: main, image: busybox}]}}';
+  const job = `{apiVersion: batch/v1, kind: Job, metadata: {name: wide}, spec: {parallelism: 5000, template: ${template}}}`;
+  expect(await lab.tryEdit(job)).toContain('What if runs at most 300');
 });
 
 test('an edit beside 400 unrelated pods runs, and one of those pods is refused', async () => {

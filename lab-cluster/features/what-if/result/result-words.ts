@@ -149,7 +149,7 @@ function harmless(facts: ResultFacts): Said {
   const cleanTone = facts.isAssumed ? 'assumed' : 'good';
   const tone = facts.risk === '' ? cleanTone : 'plain';
   const verdict = facts.isAssumed ? 'is assumed to keep working' : 'stays healthy';
-  // The picture shows such a loss in red, and a low card has room only for the sentence.
+  // The picture shows such a loss in red, and a card with little height has room only for the sentence.
   const { fact = '', advice = '' } = facts.rolloutLoss ?? {};
   return {
     outcome: 'same',
