@@ -22,7 +22,7 @@ export interface KernelOptions {
   readonly seed: number;
   /** The date at virtual time 0, in milliseconds since 1970. */
   readonly calendarMs?: number;
-  /** Number of foreground spans that stay readable. The hash covers also the dropped ones. */
+  /** The most foreground spans that stay readable. The hash also covers the dropped ones. */
   readonly traceLimit?: number;
   /** The first value of `eventCount`. */
   readonly eventsBefore?: number;

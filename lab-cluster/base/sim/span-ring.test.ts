@@ -102,11 +102,32 @@ test('the hash depends on each fact of an effect', () => {
 test('the trace stops growing for old spans, and grows again for a burst of new ones', () => {
   const trace = new TraceStore(262_144, 1);
   const shared = lane();
-  const timesUs = Array.from({ length: 200_000 }, (_, index) => Math.min(index, 100_000) * 10_000_000);
-  for (const atUs of timesUs.slice(0, 100_000)) start(trace, atUs, false, shared);
+  const add = (number: number, atUs: number): void => {
+    const span = trace.start(
+      atUs,
+      shared,
+      'sync',
+      { span: number, background: false },
+      { verb: 'do', object: `${number}` },
+    );
+    trace.end(atUs + 1, span, { code: number, revision: number, uid: `${number}` });
+  };
+  for (let number = 0; number < 100_000; number++) add(number, number * 10_000_000);
   expect([...trace.newestFirst()]).toHaveLength(65_536);
-  for (const atUs of timesUs.slice(100_000)) start(trace, atUs, false, shared);
-  const kept = Array.from(trace.newestFirst(), ({ startUs }) => startUs).reverse();
+  for (let number = 100_000; number < 200_000; number++) add(number, 1e12 + number);
+  const kept = [...trace.newestFirst()];
   expect(kept.length).toBeGreaterThan(100_000);
-  expect(kept.join()).toBe(timesUs.slice(-kept.length).join());
+  const misplaced = kept.filter(({ id, cause, object, startUs, endUs, end }) =>
+    [cause, object, end.code, end.revision, end.uid].some(
+      (field) => Number(field) !== id / 2 - 1 || endUs !== startUs + 1,
+    ),
+  );
+  expect(misplaced.slice(0, 3)).toEqual([]);
+});
+
+test('an open span does not show the end of the span that it has overwritten', () => {
+  const trace = new TraceStore(1, 1);
+  trace.end(1, start(trace, 0), { code: 500, revision: 7 });
+  const spans = Array.from({ length: 4096 }, () => start(trace, 2));
+  expect(trace.get(spans.at(-1)?.span ?? 0)?.end).toEqual({});
 });

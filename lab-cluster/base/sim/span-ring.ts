@@ -1,4 +1,4 @@
-// A ring buffer of spans, stored in columns to save memory. It grows up to a limit, then overwrites the oldest spans.
+// A ring buffer of spans, stored in columns to save memory. When it may not grow, it overwrites the oldest spans.
 import type { Micros, SpanEnd, SpanId, SpanKind } from './sim.ts';
 import type { Activity } from './lane.ts';
 
@@ -66,6 +66,8 @@ export class SpanRing {
     const i = number % this.#capacity;
     this.#start[i] = nowUs;
     this.#end[i] = -1;
+    this.#code[i] = 0;
+    this.#revision[i] = 0;
     this.#cause[i] = cause;
     this.#kind[i] = kind;
     this.#activity[i] = activity;
