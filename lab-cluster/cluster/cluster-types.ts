@@ -92,7 +92,7 @@ export interface ClusterOptions extends ClusterKeys, NodeSize {
   readonly addons?: boolean;
   /** Replaces the control plane of the preset `managed`. The cluster then has no cloud provider and no add-ons. */
   readonly chosenParts?: ChosenParts;
-  /** How many spans the trace keeps. */
+  /** The most spans that the trace keeps. */
   readonly traceLimit?: number;
   /**
    * How often the API server compacts etcd, as with --etcd-compaction-interval. Compaction removes versions that were
@@ -373,7 +373,7 @@ export interface Cluster {
    * Removes the episodes so far from the list, for example those that made a lesson's starting state. Their spans stay.
    */
   forgetEpisodes(): void;
-  /** No earlier action is listed. A cluster that repeats another one's inputs must be told. */
+  /** Actions before this time aren't listed. A replay doesn't restore it, so copy it from the original cluster. */
   actionsSinceUs: Micros;
   /** Newest first. */
   episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[];

@@ -10,7 +10,11 @@ const asJson = (message: RpcMessage): RpcMessage => JSON.parse(JSON.stringify(me
 test.each([
   ['an ordinary error is shown', new Error('The disk is full.'), 'The disk is full.'],
   ['the error of an ended cluster is not shown', new ClusterEnded(), ''],
-  ['an ordinary error with its words is shown', new Error(new ClusterEnded().message), new ClusterEnded().message],
+  [
+    'an ordinary error with the same message is shown',
+    new Error(new ClusterEnded().message),
+    new ClusterEnded().message,
+  ],
 ])('%s', async (_, error, shown) => {
   const server = serveExtension({ readBoxScript: () => Promise.reject(error) }, (answer) => page.take(asJson(answer)));
   const page = callExtension((call) => server.take(asJson(call)));
