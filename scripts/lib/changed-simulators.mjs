@@ -15,7 +15,7 @@ const PATCHES = {
   // Sandboxes and containers take a fifth longer to start. Times and the order of events change.
   'slower-containers': {
     file: 'lab-cluster/components/node/runtime/runtime.ts',
-    from: 'sandboxMs: 90, createMs: 20, startMs: 30,',
+    from: 'sandboxMs: 90,\n  createMs: 20,\n  startMs: 30,',
     to: 'sandboxMs: 108, createMs: 24, startMs: 36,',
   },
 };

@@ -28,7 +28,7 @@ export async function prepareWine(say) {
   if (!existsSync(node)) {
     if (!findProgram('micromamba')) return 'Set WINDOWS_NODE to a node.exe, or install micromamba, which fetches one.';
     say('fetching Node for Windows …');
-    const from = ['--platform', 'win-64', '-c', 'conda-forge', '--no-deps', 'nodejs=20'];
+    const from = ['--platform', 'win-64', '-c', 'conda-forge', '--no-deps', 'nodejs=22'];
     const { output } = await run('micromamba', ['create', '-y', '-p', path.join(folder, 'node'), ...from]);
     if (!existsSync(node)) return `${node} is missing.\n${output.slice(-2000)}`;
   }
