@@ -22,7 +22,9 @@ export function factsOf(cluster: Cluster): readonly string[] {
     return read.ok ? [`file ${place}:${path} ${read.value}`] : [];
   };
   return [
-    ...(cluster.save()?.etcd.keys ?? []).map(({ key, value }) => `object ${key} ${contentOf(value as KubeObject)}`),
+    ...(cluster.save()?.etcd.keys ?? []).map(
+      ({ key, value }) => `object ${withoutEventTime(key)} ${contentOf(value as KubeObject)}`,
+    ),
     ...[...disksOf(machines.cloud)].flatMap(([name, disk]) => file(name, diskFiles(disk), '/note')),
     ...machines.nodes.flatMap((node) => [
       ...(hasHostFiles(node) ? ['/tmp/note', '/srv/data/note'] : []).flatMap((path) =>
@@ -37,6 +39,11 @@ export function factsOf(cluster: Cluster): readonly string[] {
       ({ kind, plan, values }) => `fault ${kind.name}: ${plan.title} ${JSON.stringify(values)}`,
     ),
   ];
+}
+
+/** The name of an Event ends in its time, which may differ when another simulator repeats the history. */
+function withoutEventTime(key: string): string {
+  return key.startsWith('/registry/events/') ? key.replace(/\.[0-9a-f]+$/, '') : key;
 }
 
 function contentOf(object: KubeObject & { readonly status?: unknown }): string {
