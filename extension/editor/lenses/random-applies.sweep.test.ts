@@ -94,7 +94,7 @@ async function checksApply(user: User, row: number, kind: Kind, values: Values):
   listener.dispose();
   await user.does('returns to the file', () => user.window.window.showTextDocument(shown));
   await settles(user);
-  expect(accepted, words).toEqual([!/will (?:be rejected|fail)/.test(lens.title)]);
+  expect(accepted, words).toEqual([!lens.title.includes('will be rejected')]);
   // Pods with a broken image stop the rollout that Apply begins.
   if (accepted[0] === false || values.image === BROKEN || words.includes('Waits until')) return;
   const after = await podsOf(user);
