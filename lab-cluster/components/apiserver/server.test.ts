@@ -27,6 +27,10 @@ function refusal(response: ApiResponse): [number, string | undefined] {
   return [response.code, as<Status>(response).message];
 }
 
+test('a request whose query is null counts as one without a query', () => {
+  expect(lab.ask({ method: 'GET', path: PODS, query: null as never, user: ADMIN }).code).toBe(200);
+});
+
 describe('a new cluster', () => {
   test('has four namespaces and the Service of the API server', () => {
     expect(as<ObjectList>(lab.get('/api/v1/namespaces')).items.map((item) => item.metadata.name)).toEqual([

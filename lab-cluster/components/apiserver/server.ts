@@ -217,7 +217,9 @@ function connectSession(exchange: ApiExchange, session: NonNullable<Answer['sess
 
 /** Clients can send anything. A value that is no object counts as a request for the empty path. */
 function asRequest(value: unknown): ApiRequest {
-  return typeof value === 'object' && value !== null ? (value as ApiRequest) : { method: 'GET', path: '' };
+  if (typeof value !== 'object' || value === null) return { method: 'GET', path: '' };
+  const request = value as ApiRequest;
+  return request.query === null ? { ...request, query: {} } : request;
 }
 
 /** The name in the trace, as clients write it: the verb, and `plural/namespace/name` with the subresource. */

@@ -113,7 +113,7 @@ function fuzzOneServer(seed: number, count: number, report: Collected): void {
       response = lab.ask({ ...request, user: ADMIN });
     } catch (error) {
       report.crashes.push(
-        `CRASH ${shown()} ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
+        `CRASH ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n${shown()}`,
       );
       return;
     }
