@@ -3,8 +3,8 @@ import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { listed } from '../../lab-cluster/base/text/phrases.ts';
 import type { ReleaseResult } from '../../lab-cluster/clients/helm/release/release-requests.ts';
-import { applyManifests, deleteManifests, type Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
-import { apiForAction } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import type { Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
+import { sendManifests } from '../kube/send-manifests.ts';
 import { type ManifestNames, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { overlayCommand } from '../../lab-cluster/manifests/sources/places.ts';
 import type { ChartSource } from '../../lab-cluster/manifests/sources/source-types.ts';
@@ -163,16 +163,17 @@ export class SourceActions {
   }
 
   async #sendOverlay(verb: Verb, { target, unsaved, action }: Prepared): Promise<Sent> {
-    const { reader, api, mapper } = this.#app;
+    const { reader } = this.#app;
     const source = `${lastParts(target.source.path, 1)}/`;
     const text = await reader.call('renderSource', { target, unsaved });
     if (typeof text !== 'string') throw new Error(text.message);
     const { objects } = await reader.call('objects', { text, source });
     if (objects.length === 0)
       return { ok: false, lines: [`error: no objects passed to ${verb}`], outcomes: [], manifest: text };
-    const marked = apiForAction(api, action ?? fileAction(verb, source, objects.length));
-    const act = verb === 'delete' ? deleteManifests : applyManifests;
-    const outcomes = await act(marked, mapper, objects, {
+    const outcomes = await sendManifests(this.#app, {
+      verb: verb === 'delete' ? 'delete' : 'apply',
+      objects,
+      action: action ?? fileAction(verb, source, objects.length),
       source,
       namespace: target.namespace,
       dryRun: verb === 'diff',

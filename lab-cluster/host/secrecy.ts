@@ -84,6 +84,7 @@ const RULES: { readonly [M in LabMethod]: Rule<LabMethods[M]['result']> } = {
   resizeTerminal: ALWAYS,
   answerTerminal: ALWAYS,
   api: ALWAYS,
+  sendManifests: ALWAYS,
   watch: ALWAYS,
   unwatch: ALWAYS,
   confirmEvents: ALWAYS,

@@ -1,8 +1,6 @@
 // Applies all objects of a preview as one request, and remembers their files.
 import { type UnderlinedError, underlinedError } from '../../editor/refusals.ts';
 import { vscode } from '../../vscode.ts';
-import { applyManifests } from '../../../lab-cluster/clients/kubectl/apply.ts';
-import { apiForAction } from '../../../lab-cluster/clients/kubectl/kube-api.ts';
 import { listed } from '../../../lab-cluster/base/text/phrases.ts';
 import type { LabMethods } from '../../../lab-cluster/host/protocol.ts';
 import type { App } from '../../app.ts';
@@ -10,6 +8,7 @@ import type { PreviewManifests } from '../../editor/manifest-protocol.ts';
 import { showWarning } from '../../notifications.ts';
 import { showApplied } from './show-outcomes.ts';
 import { fileAction } from '../../kube/editor-action.ts';
+import { sendManifests } from '../../kube/send-manifests.ts';
 
 /** Returns whether the server has accepted all of them. The workloads get the `looks` that they had in the preview. */
 export async function applyPreviewed(
@@ -24,10 +23,10 @@ export async function applyPreviewed(
     '',
     `$ kubectl apply ${built === undefined ? files.map(({ name }) => `-f ${name}`).join(' ') : `-k ${title}`}`,
   );
-  const api = apiForAction(app.api, fileAction('apply', title, manifests.length));
+  const action = fileAction('apply', title, manifests.length);
   const uris = files.map(({ uri }) => vscode.Uri.parse(uri));
   const namespace = app.namespaces.of(uris.find((uri) => app.namespaces.wasApplied(uri)) ?? uris[0]);
-  const outcomes = await applyManifests(api, app.mapper, manifests, { source: title, namespace });
+  const outcomes = await sendManifests(app, { verb: 'apply', objects: manifests, source: title, namespace, action });
   if (outcomes.some(({ ok }) => ok)) app.namespaces.noteApplied(uris, namespace);
   app.log(...outcomes.flatMap(({ lines }) => lines));
   const isAccepted = outcomes.every(({ ok }) => ok);

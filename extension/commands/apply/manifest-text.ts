@@ -1,11 +1,11 @@
 // The steps that Apply, Delete and Diff share: reading the objects of a text, and sending them with our kubectl.
 import type { vscode } from '../../vscode.ts';
 import type { App } from '../../app.ts';
-import { applyManifests, deleteManifests, type Outcome } from '../../../lab-cluster/clients/kubectl/apply.ts';
-import { apiForAction } from '../../../lab-cluster/clients/kubectl/kube-api.ts';
+import type { Outcome } from '../../../lab-cluster/clients/kubectl/apply.ts';
 import type { ActionMark } from '../../../lab-cluster/index.ts';
 import { underlinedError } from '../../editor/refusals.ts';
 import { noteUnsent } from '../../kube/editor-action.ts';
+import { sendManifests } from '../../kube/send-manifests.ts';
 import { showOutcomes } from './show-outcomes.ts';
 
 /** The YAML that a command acts on: a whole file, one manifest in it, a selection or a sample. */
@@ -42,7 +42,6 @@ export interface Request extends Manifests {
 
 type Verb = 'apply' | 'delete';
 
-const KUBECTL = { apply: applyManifests, delete: deleteManifests };
 const NO_OBJECTS = 'error: no objects passed to apply';
 
 /**
@@ -92,7 +91,7 @@ export async function runKubectl(
   await app.debug.attachFor(document);
   const namespaceFlag = namespace === app.namespace ? '' : ` -n ${namespace}`;
   app.log('', `$ kubectl ${verb} -f ${source}${namespaceFlag}`);
-  const sent = await KUBECTL[verb](apiForAction(app.api, action), app.mapper, objects, { source, namespace });
+  const sent = await sendManifests(app, { verb, objects, source, namespace, action });
   const outcomes = [...sent, ...unreadable];
   app.log(...outcomes.flatMap((outcome) => outcome.lines));
   return outcomes;

@@ -1,12 +1,12 @@
 // Sends the files, overlays and charts of a folder in their order, and remembers where each object was written.
 import { vscode } from '../../vscode.ts';
 import { host } from '#host';
-import { applyManifests, type Outcome } from '../../../lab-cluster/clients/kubectl/apply.ts';
-import { apiForAction, type KubeApi } from '../../../lab-cluster/clients/kubectl/kube-api.ts';
+import type { Outcome } from '../../../lab-cluster/clients/kubectl/apply.ts';
 import { lineAt } from '../../../lab-cluster/manifests/validation/picture/excerpt.ts';
 import type { LabMethods } from '../../../lab-cluster/host/protocol.ts';
 import type { App } from '../../app.ts';
 import { pluralOfKind } from '../../kube/resources.ts';
+import { sendManifests } from '../../kube/send-manifests.ts';
 import type { Choices } from '../choices.ts';
 import { lastParts, nameIn } from '../file-names.ts';
 import type { Releases } from '../releases.ts';
@@ -45,16 +45,16 @@ export interface PlacedOutcome extends Outcome {
 const EARLY: readonly Stage[] = ['definitions', 'classes'];
 
 export async function sendPlan(sending: Sending): Promise<readonly PlacedOutcome[]> {
-  const { app, plan, action, hasStandIns } = sending;
+  const { plan, action, hasStandIns } = sending;
   // A webhook whose server is only a placeholder would reject other objects.
   const late: readonly Stage[] = ['settings', 'workloads', 'after-start', ...(hasStandIns ? [] : ['dry-run' as const])];
   const unpacked = plan.steps.filter((step) => step.type !== 'chart');
   const objects = unpacked
     .flatMap(({ manifests }) => manifests)
     .filter(({ stage }) => [...EARLY, ...late].includes(stage)).length;
-  const api = apiForAction(app.api, { ...action, objects });
+  const mark = { ...action, objects };
   const early = new Map<Step, readonly Outcome[]>();
-  for (const step of unpacked) early.set(step, await apply(sending, api, step, EARLY));
+  for (const step of unpacked) early.set(step, await apply(sending, mark, step, EARLY));
   const outcomes: PlacedOutcome[] = [];
   // Pods should find their claims and Services at once. With a chart the order stays, because it may bring definitions.
   const hasPods = ({ manifests }: ManifestStep): number => Number(manifests.some(({ stage }) => stage === 'workloads'));
@@ -64,7 +64,7 @@ export async function sendPlan(sending: Sending): Promise<readonly PlacedOutcome
     if (step.type === 'chart') outcomes.push(...(await install(sending, step)));
     else
       outcomes.push(
-        ...(await noted(sending, step, [...(early.get(step) ?? []), ...(await apply(sending, api, step, late))])),
+        ...(await noted(sending, step, [...(early.get(step) ?? []), ...(await apply(sending, mark, step, late))])),
       );
   }
   return outcomes;
@@ -72,7 +72,7 @@ export async function sendPlan(sending: Sending): Promise<readonly PlacedOutcome
 
 async function apply(
   { app, plan, hasStandIns }: Sending,
-  api: KubeApi,
+  action: ActionMark,
   step: ManifestStep,
   stages: readonly Stage[],
 ): Promise<readonly Outcome[]> {
@@ -80,7 +80,13 @@ async function apply(
     .filter(({ stage }) => stages.includes(stage))
     .map((each) => (hasStandIns ? each.withStandIns : each.written));
   if (manifests.length === 0) return [];
-  const outcomes = await applyManifests(api, app.mapper, manifests, { source: step.name, namespace: plan.namespace });
+  const outcomes = await sendManifests(app, {
+    verb: 'apply',
+    objects: manifests,
+    source: step.name,
+    namespace: plan.namespace,
+    action,
+  });
   app.log(
     `$ ${commandOf(step)}${plan.namespace === app.namespace ? '' : ` -n ${plan.namespace}`}`,
     ...outcomes.flatMap(({ lines }) => lines),

@@ -7,21 +7,19 @@ import type { InitOptions } from '../../manifests/project/compose/init/create-ma
 import { filesInMemory } from '../../clients/rendering/files-in-memory.ts';
 import { loadProject } from '../../manifests/project/load-project.ts';
 import type { ProjectRequest } from '../../manifests/project/project-types.ts';
-import { type ImageDefinition, type KubeObject, loadTry, type ObjectList } from '../../index.ts';
+import { type ImageDefinition, type KubeObject, loadTry } from '../../index.ts';
 import type { Lab } from '../lab.ts';
 import type { KeptProject } from '../project/kept-project.ts';
 import { loadFolders } from '../project/load-folders.ts';
 import type { PictureSettings } from '../project/picture.ts';
 import { check, isMap, isTexts, optional, type ParamsOf, text, texts } from './checks.ts';
 import { defineMethod } from './method.ts';
-import { apiOf, needList } from './releases.ts';
+import { kubeApiOf } from './kube-api.ts';
+import { needList } from './releases.ts';
 import { loadDownloads } from '../../components/network/downloads/load-downloads.ts';
 import { standInTexts } from '../../api/shared/object/stand-in.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import { actionMark } from './end-action.ts';
-
-const POLL_MS = 50;
-const MAX_POLLS = 200;
 
 const imageList = check<readonly ImageDefinition[]>(
   'a list of images',
@@ -180,27 +178,4 @@ function asApplied(request: ApiRequest): ApiRequest {
 /** Reads outside simulated time, so it also answers while the cluster is paused. */
 function readingApiOf(lab: Lab): KubeApi {
   return { ...kubeApiOf(lab), request: (request) => Promise.resolve(lab.cluster.read(request)) };
-}
-
-/** Only the wait for new definitions watches. Simplified: it gets all objects again and again, for a limited time. */
-function kubeApiOf(lab: Lab): KubeApi {
-  const { request, pause } = apiOf(lab);
-  return {
-    get release() {
-      return lab.cluster.parts.store.release;
-    },
-    request,
-    watch(path, listener) {
-      let polls = MAX_POLLS;
-      const poll = async (): Promise<void> => {
-        while (polls-- > 0) {
-          await pause(POLL_MS);
-          const { items = [] } = (await request({ method: 'GET', path })).body as Partial<ObjectList>;
-          listener.frames(items.map((object) => ({ type: 'MODIFIED', object })));
-        }
-      };
-      poll().then(listener.closed, listener.closed);
-      return { cancel: () => (polls = 0) };
-    },
-  };
 }

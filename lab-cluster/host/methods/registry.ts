@@ -92,6 +92,7 @@ import { installRelease, releases, uninstallRelease } from './releases.ts';
 import { replaceKeys } from './replace-keys.ts';
 import { requests } from './requests.ts';
 import { restart } from './restart.ts';
+import { sendManifests } from './send-manifests.ts';
 import { resume } from './resume.ts';
 import { repairWork, reviewWork } from './review-work.ts';
 import { rewind } from './rewind.ts';
@@ -155,6 +156,7 @@ import { cancelWhatIf } from './cancel-what-if.ts';
 export const methods = [
   start,
   api,
+  sendManifests,
   watch,
   unwatch,
   confirmEvents,

@@ -86,7 +86,7 @@ export function usingStandIns(plain: ReleaseApi, needs: readonly Need[], namespa
 export function apiOf(lab: Lab, action?: ActionMark): ReleaseApi {
   const { cluster } = lab;
   const checkCluster = (): void => {
-    if (lab.cluster !== cluster) throw new Error('the cluster was rewound or replaced before helm had finished');
+    if (lab.cluster !== cluster) throw new Error('the cluster was rewound or replaced before the command had finished');
   };
   return {
     dateMs: () => cluster.dateMs,
