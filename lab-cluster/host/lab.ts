@@ -284,6 +284,8 @@ export class Lab {
         answered?.();
         resolve(answer);
       });
+      // A method that sends several requests puts most of them after its own message has been handled.
+      this.#afterInput();
     });
   }
 
@@ -429,7 +431,7 @@ export class Lab {
   }
 
   /**
-   * Called after a request of an external client. While the cluster is paused or in slow motion, the next slice brings
+   * Called after a request of a client. While the cluster is paused or in slow motion, the next slice brings
    * no answer. So the state shows the pending request at once.
    */
   #afterInput(): void {

@@ -35,7 +35,7 @@ const SECRETS = {
 const NOT_CALLED = new Set(
   `start startLesson prepareLesson endLesson endDrill skipTask undoInLesson answerQuestion startExam actInExam
   rewind restore fork goToBookmark changeBookmark undo redo undoObject debugMove runBack pause step speed
-  openSessionFile openLink openInstant openWork importObjects replaceKeys createKindCluster isolate
+  openSessionFile openLink openInstant openWork importObjects replaceKeys createKindCluster isolate sendManifests
   serve keep unserve unkeep kill restart changeControlPlane changeWorkers changeMachine setMachine setComponent
   installRelease uninstallRelease forecastRelease supplyProject withStandIns offerStandIns addOnManifest endAction
   projectFacts projectPicture projectPlan projectTry projectVersions rehearse usualRevisions smallCluster keepLooks

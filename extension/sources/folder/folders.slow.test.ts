@@ -44,7 +44,7 @@ scenario(
       { title: expect.stringMatching(/^apply \S+\/$/) },
       ...earlier,
     ]);
-    const revision = user.app.lab.state?.revision ?? 0;
+    const { revision } = await user.call('resume', null);
     await seesState(user, 'k8s/web.yaml');
     await user.runs('rewind', { revision });
     await user.call('resume', null);
