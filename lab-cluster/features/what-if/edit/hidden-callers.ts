@@ -1,6 +1,11 @@
 // Finds the workloads that an edit may break although no link shows it. A program can compute the address that it
 // calls, and may call it only when it starts, or after a long sleep.
+import { isJobFinished } from '../../../api/batch/job/finished.ts';
+import type { Job } from '../../../api/batch/job/types.ts';
+import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import {
@@ -24,9 +29,14 @@ export function hiddenCallers(cluster: Cluster, edited: readonly EditedObject[])
   if (!edited.some(losesPort)) return [];
   const { around } = cluster.parts.application.at();
   return [...userObjects(cluster)].flatMap(([key, object]) => {
-    const workload = workloadOf(object);
+    const workload = hasEnded(object) ? undefined : workloadOf(object);
     return workload?.containers.some((placed) => runsOwnCode(placed, workload, around)) ? key : [];
   });
+}
+
+function hasEnded(object: KubeObject): boolean {
+  if (object.kind === 'Job') return isJobFinished(object as Job);
+  return object.kind === 'Pod' && isPodTerminal(object as Pod);
 }
 
 export function losesPort({ before, after }: EditedObject): boolean {
@@ -47,8 +57,13 @@ function runsOwnCode(placed: PlacedContainer, workload: Workload, around: Surrou
   return commandLinesOf(placed).some((line) => mayCall(line, definition)) || files.some((name) => name.endsWith('.sh'));
 }
 
-function mayCall({ use, shell, hasProgram, statements }: CommandLine, image: ImageDefinition | undefined): boolean {
-  const programs = statements?.flatMap(({ words }) => words.slice(0, 1).map(baseName));
+function mayCall(
+  { use, shell, hasProgram, statements, words }: CommandLine,
+  image: ImageDefinition | undefined,
+): boolean {
+  // With these paths, any program can open a connection in bash.
+  if (words.some(({ text }) => /\/dev\/(?:tcp|udp)\//.test(text))) return true;
+  const programs = statements?.flatMap((statement) => statement.words.slice(0, 1).map(baseName));
   const isQuiet = programs?.every((program) => QUIET_PROGRAMS.includes(program)) === true;
   if (isQuiet || shell?.operands.length === 0) return false;
   if (shell !== undefined) return true;

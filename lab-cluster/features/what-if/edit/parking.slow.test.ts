@@ -85,6 +85,7 @@ test('a parked application answers a call that no setting shows', async () => {
 const CALL_AT_START = 'wget -qO- -T 2 http://$WEB_SERVICE_HOST:80 || exit 1; sleep infinity';
 const CALL_LATER = 'a=we; while true; do sleep 600; wget -qO- -T 2 http://$a""b || exit 1; done';
 const PYTHON_CALL = 'import time, urllib.request as r; r.urlopen("http://" + "we" + "b", timeout=2); time.sleep(99999)';
+const BASH_CALL = 'a=we; echo > /dev/tcp/$a""b/80 || exit 1; sleep infinity';
 const BUILD_CLIENT = `mkdir client; cd client
 echo '${CALL_AT_START}' > start.sh
 printf 'FROM busybox:1.36\\nCOPY start.sh /\\nENTRYPOINT ["sh", "/start.sh"]\\n' > Dockerfile
@@ -109,6 +110,7 @@ const applying = (manifest: string): string => `kubectl apply -f - <<'END'\n${ma
 test.each([
   ['a script after a long sleep', shellScript(CALL_LATER), ''],
   ['a script when it starts', shellScript(CALL_AT_START), ''],
+  ['a redirection of bash', `image: "ubuntu:24.04", command: [bash, -c, '${BASH_CALL}']`, ''],
   ['a line of Python', `image: "python:3.12", command: [python, -c, '${PYTHON_CALL}']`, ''],
   ['a line of Python in args', `image: "python:3.12", args: [python, -c, '${PYTHON_CALL}']`, ''],
   ['the entry point of a built image', 'image: "localhost:5000/client:1"', BUILD_CLIENT],
@@ -138,6 +140,12 @@ test.each([
   const lab = labWith(application('web'));
   lab.run(applying(barePod(container)));
   expect(await lab.tryEdit(NEW_PORT)).toMatchObject({ result });
+});
+
+test('a new port passes beside a Job that has finished', async () => {
+  const lab = labWith(application('web'));
+  lab.run('kubectl create job once --image=busybox:1.36 -- sh -c ls; sleep 30');
+  expect(await lab.tryEdit(NEW_PORT)).toMatchObject({ result: 'passed' });
 });
 
 test('removing an unused port passes, although the server and its caller both run their own code', async () => {
