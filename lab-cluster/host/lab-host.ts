@@ -12,6 +12,13 @@ import { callOf } from './request-check.ts';
 import type { CallMethod } from './served-methods.ts';
 import { textToSend } from '../base/text/internal-error.ts';
 
+const API_WRITERS: ReadonlySet<LabRequest['method']> = new Set([
+  'api',
+  'sendManifests',
+  'installRelease',
+  'uninstallRelease',
+]);
+
 export class LabHost {
   readonly #post: (message: LabMessage) => void;
   readonly #lab: Lab;
@@ -55,7 +62,7 @@ export class LabHost {
       if (keeper.isKeeping && this.#lab.changeCount !== changesBefore) {
         const problem = await keeper.save();
         // Only a write to the API fails if saving does. Other changes, such as killing a process, still take effect.
-        if (problem !== undefined && request.method === 'api') throw new Error(problem);
+        if (problem !== undefined && API_WRITERS.has(request.method)) throw new Error(problem);
       }
       this.#post({ id: request.id, result });
     } catch (error) {

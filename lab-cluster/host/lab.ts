@@ -284,7 +284,7 @@ export class Lab {
         answered?.();
         resolve(answer);
       });
-      // A method that sends several requests puts most of them after its own message has been handled.
+      // A method may send further requests later, and each one must wake the cluster.
       this.#afterInput();
     });
   }

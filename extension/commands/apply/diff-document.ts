@@ -2,7 +2,7 @@
 // objects side by side.
 import { underlinedError } from '../../editor/refusals.ts';
 import type { App } from '../../app.ts';
-import { applyManifests } from '../../../lab-cluster/clients/kubectl/apply.ts';
+import { sendManifests } from '../../kube/send-manifests.ts';
 import { showInformation } from '../../notifications.ts';
 import { type ManifestText, readTarget } from './manifest-text.ts';
 import { showOutcomes } from './show-outcomes.ts';
@@ -12,7 +12,6 @@ import { showDifference } from './show-difference.ts';
 import { chosenUri, whenSource } from '../charts/source-commands.ts';
 import { lensText } from '../targets.ts';
 import { fileAction } from '../../kube/editor-action.ts';
-import { apiForAction } from '../../../lab-cluster/clients/kubectl/kube-api.ts';
 
 export const diffDocument = defineCommand({
   id: 'kubelab.diffDocument',
@@ -41,9 +40,10 @@ async function diffText(app: App, manifest: ManifestText): Promise<void> {
   const objects = await readTarget(app, manifest);
   if (objects === undefined || !(await app.ensureCluster())) return;
   app.log('', `$ kubectl diff -f ${manifest.source}`);
-  const api = apiForAction(app.api, fileAction('diff', manifest.source, objects.length));
+  const { source } = manifest;
+  const action = fileAction('diff', source, objects.length);
   const namespace = app.namespaces.of(manifest.document?.uri);
-  const outcomes = await applyManifests(api, app.mapper, objects, { source: manifest.source, namespace, dryRun: true });
+  const outcomes = await sendManifests(app, { verb: 'apply', objects, source, namespace, action, dryRun: true });
   app.log(...outcomes.flatMap((outcome) => outcome.lines));
   const isUnderlined = await app.refusals.show(manifest.document, outcomes);
   if (outcomes.some((outcome) => !outcome.ok)) {

@@ -1,13 +1,12 @@
 // Deletes the objects of a folder of plain manifests from the cluster. Stand-ins and add-ons stay, because other
 // folders may need them.
-import { deleteManifests } from '../../../lab-cluster/clients/kubectl/apply.ts';
-import { apiForAction } from '../../../lab-cluster/clients/kubectl/kube-api.ts';
 import type { ProjectRequest } from '../../../lab-cluster/manifests/project/project-types.ts';
 import type { App } from '../../app.ts';
 import { showOutcomes } from '../../commands/apply/show-outcomes.ts';
 import { confirmDeletion } from '../../commands/objects/confirm-deletion.ts';
 import { fileAction } from '../../kube/editor-action.ts';
 import { refOfManifest } from '../../kube/resources.ts';
+import { sendManifests } from '../../kube/send-manifests.ts';
 import { showInformation, showWarning } from '../../notifications.ts';
 import { isLearning } from '../../project/stand-in-offers.ts';
 import { folderTitle } from '../file-names.ts';
@@ -25,8 +24,8 @@ export async function deleteFolder(app: App, request: ProjectRequest): Promise<v
   const manifests = steps.flatMap((step) =>
     step.type === 'chart' ? [] : step.manifests.map(({ written }) => written),
   );
-  const api = apiForAction(app.api, fileAction('delete', source, manifests.length));
-  const sent = await deleteManifests(api, app.mapper, manifests, { source, namespace });
+  const action = fileAction('delete', source, manifests.length);
+  const sent = await sendManifests(app, { verb: 'delete', objects: manifests, source, namespace, action });
   if (app.results.current?.request.paths[0] === request.paths[0]) app.results.keep(undefined);
   const unread = failures.map((line) => ({ ok: false, lines: [line], change: 'failed' as const }));
   const outcomes = [...sent.filter(({ status }) => status?.reason !== 'NotFound'), ...unread];

@@ -87,6 +87,8 @@ export function apiOf(lab: Lab, action?: ActionMark): ReleaseApi {
   const { cluster } = lab;
   const checkCluster = (): void => {
     if (lab.cluster !== cluster) throw new Error('the cluster was rewound or replaced before the command had finished');
+    const { phase, failure } = lab.state();
+    if (phase === 'failed') throw new Error(failure);
   };
   return {
     dateMs: () => cluster.dateMs,

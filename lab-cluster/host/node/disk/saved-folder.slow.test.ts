@@ -197,6 +197,9 @@ test('rejects writes while the cluster cannot be saved, and accepts them when th
   await next.keep(dir);
   await next.call('start', { workers: 1 });
   await expect(next.create('one')).rejects.toThrow('the cluster cannot be saved');
+  const objects = [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'one' } }];
+  const apply = { objects, source: 'one.yaml', namespace: 'default', action: { id: '1', command: 'apply' } };
+  await expect(next.call('sendManifests', { verb: 'apply', ...apply })).rejects.toThrow('the cluster cannot be saved');
   expect(next.messages).toContainEqual(expect.objectContaining({ event: 'saving', works: false }));
   await next.call('unkeep', null);
   expect((await next.create('two')).code).toBe(201);

@@ -190,7 +190,7 @@ describe('an unmodified etcdctl', () => {
     expect(await etcdctl('put', 'greeting', 'grüß')).toBe('OK\n');
     expect(await etcdctl('get', 'greeting')).toBe('greeting\ngrüß\n');
     expect(await etcdctl('lock', 'mutex', 'echo', 'held')).toBe('held\n');
-    expect((await etcdctl('endpoint', 'status', '--cluster')).match(/, 3\.\d+\.\d+, /g)).toHaveLength(3);
+    expect((await etcdctl('endpoint', 'status', '--cluster')).match(/, 3\.7\.\d+, /g)).toHaveLength(3);
     expect((await etcdctl('defrag', '--cluster')).match(/Finished/g)).toHaveLength(3);
   });
 
