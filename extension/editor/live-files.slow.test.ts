@@ -1,11 +1,13 @@
 // Tests objects that are open for editing: saving updates the cluster, the text follows the cluster, and conflicts lose
 // nothing.
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
+import { resourceByPlural } from '../kube/resources.ts';
 import { configMapText, deploymentText } from '../test/manifests.ts';
-import { scenariosIn } from '../test/stand-in/scenario.ts';
+import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { FileType, TextDocumentSaveReason, Uri } from '../test/stand-in/values.ts';
+import { LiveObject } from './live-object.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
 const paint = 'object::configmaps/default/paint';
@@ -110,3 +112,21 @@ scenario(
     await user.saves();
   },
 );
+
+test('a saved text is outdated if its object changes back before the editor has read it again', () =>
+  withUser({}, async (user) => {
+    await user.has(configMapText('paint'), 0.1);
+    const resource = resourceByPlural('configmaps') ?? expect.fail('no resource');
+    const object = new LiveObject(
+      user.app.api,
+      resource,
+      { plural: 'configmaps', namespace: 'default', name: 'paint' },
+      [],
+    );
+    const red = await user.does('reads', () => object.read());
+    await user.does('saves', () => object.save({ ...red, data: { colour: 'blue' } }));
+    await anotherClientSets(user, { colour: 'red' });
+    expect(await user.does('compares', () => object.isOutdated())).toBe(true);
+    await user.does('reads', () => object.read());
+    expect(await user.does('compares', () => object.isOutdated())).toBe(false);
+  }));

@@ -38,6 +38,8 @@ export class LiveObject {
   /** The resourceVersion in a text → the state of the object that the author of this text knows. */
   readonly #seen: Map<string, KubeObject>;
   #newest: KubeObject | undefined;
+  /** The editor then has the user's text, even if the object changes back to what was read. */
+  #hasChangedSinceRead = false;
 
   /** `earlier` has the versions that the user saw before a reload. */
   constructor(api: KubeApi, resource: Resource, ref: ObjectRef, earlier: readonly SeenVersion[]) {
@@ -61,13 +63,15 @@ export class LiveObject {
   async read(): Promise<KubeObject> {
     const object = await readObject<KubeObject>(this.#api, this.ref);
     this.#newest = object;
+    this.#hasChangedSinceRead = false;
     this.#remember(object.metadata.resourceVersion, object);
     return object;
   }
 
   /** True if more than the status has changed since `read`. */
   async isOutdated(): Promise<boolean> {
-    return !hasSameIntent(this.#newest, await readObject<KubeObject>(this.#api, this.ref));
+    const live = await readObject<KubeObject>(this.#api, this.ref);
+    return this.#hasChangedSinceRead || !hasSameIntent(this.#newest, live);
   }
 
   async save(edited: JsonMap, resolution?: Resolution): Promise<SaveResult> {
@@ -88,7 +92,9 @@ export class LiveObject {
       const saved = response.body as KubeObject;
       // After a patch, the object has changes that the text lacks.
       if (!isPatch) this.#remember(version, saved);
-      return { type: 'saved', isChanged: saved.metadata.resourceVersion !== live.metadata.resourceVersion };
+      const isChanged = saved.metadata.resourceVersion !== live.metadata.resourceVersion;
+      this.#hasChangedSinceRead ||= isChanged;
+      return { type: 'saved', isChanged };
     }
   }
 
