@@ -48,6 +48,8 @@ export function overlapsOnPage() {
       [...element.children].every((child) => child.matches('.left-out')) &&
       element.textContent.trim() !== '' &&
       !element.closest('.screen-reader, .left-out, [inert]') &&
+      // The content of a closed <details> has a box, but isn't drawn.
+      element.checkVisibility() &&
       !element.closest('svg'),
   );
   const boxes = [];
