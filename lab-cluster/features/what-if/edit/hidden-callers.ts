@@ -23,6 +23,8 @@ import { userObjects } from './concerned.ts';
 /** A debugging pod often runs nothing but these. */
 const QUIET_PROGRAMS = ['sleep', 'tail', 'cat', 'echo', 'date', 'touch', 'true', ':', 'exit'];
 const CLIENT_PROGRAMS = ['curl', 'wget', 'nc'];
+/** In bash, a redirection to one of these opens a connection, whatever the program is. */
+const SOCKET_FOLDERS = ['/dev/tcp/', '/dev/udp/'];
 
 /** The keys of the workloads that run the user's own code, if the edit takes a port from a Service. */
 export function hiddenCallers(cluster: Cluster, edited: readonly EditedObject[]): readonly string[] {
@@ -58,15 +60,21 @@ function runsOwnCode(placed: PlacedContainer, workload: Workload, around: Surrou
 }
 
 function mayCall(
-  { use, shell, hasProgram, statements, words }: CommandLine,
+  { use, shell, hasProgram, script, statements, words }: CommandLine,
   image: ImageDefinition | undefined,
 ): boolean {
-  // With these paths, any program can open a connection in bash.
-  if (words.some(({ text }) => /\/dev\/(?:tcp|udp)\//.test(text))) return true;
+  if (words.some(({ text }) => SOCKET_FOLDERS.some((folder) => text.includes(folder)))) return true;
+  if (script?.targets.some(mayBecomeSocket)) return true;
   const programs = statements?.flatMap((statement) => statement.words.slice(0, 1).map(baseName));
   const isQuiet = programs?.every((program) => QUIET_PROGRAMS.includes(program)) === true;
   if (isQuiet || shell?.operands.length === 0) return false;
   if (shell !== undefined) return true;
   if (use !== 'start') return CLIENT_PROGRAMS.includes(programs?.[0] ?? '');
   return image !== undefined && (hasProgram || image.args === 'command' || image.entrypoint !== undefined);
+}
+
+/** Only the text before the first expansion is certain. */
+function mayBecomeSocket(target: string): boolean {
+  const [start = ''] = target.split(/[$`{]/);
+  return SOCKET_FOLDERS.some((folder) => start.startsWith(folder) || (start !== target && folder.startsWith(start)));
 }

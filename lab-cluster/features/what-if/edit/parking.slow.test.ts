@@ -86,6 +86,7 @@ const CALL_AT_START = 'wget -qO- -T 2 http://$WEB_SERVICE_HOST:80 || exit 1; sle
 const CALL_LATER = 'a=we; while true; do sleep 600; wget -qO- -T 2 http://$a""b || exit 1; done';
 const PYTHON_CALL = 'import time, urllib.request as r; r.urlopen("http://" + "we" + "b", timeout=2); time.sleep(99999)';
 const BASH_CALL = 'a=we; echo > /dev/tcp/$a""b/80 || exit 1; sleep infinity';
+const COMPUTED_CALL = 'a=/dev/t; b=we; echo > "$a"cp/"$b"b/80 || exit 1; sleep infinity';
 const BUILD_CLIENT = `mkdir client; cd client
 echo '${CALL_AT_START}' > start.sh
 printf 'FROM busybox:1.36\\nCOPY start.sh /\\nENTRYPOINT ["sh", "/start.sh"]\\n' > Dockerfile
@@ -111,6 +112,7 @@ test.each([
   ['a script after a long sleep', shellScript(CALL_LATER), ''],
   ['a script when it starts', shellScript(CALL_AT_START), ''],
   ['a redirection of bash', `image: "ubuntu:24.04", command: [bash, -c, '${BASH_CALL}']`, ''],
+  ['a redirection to a computed path', `image: "ubuntu:24.04", command: [bash, -c, '${COMPUTED_CALL}']`, ''],
   ['a line of Python', `image: "python:3.12", command: [python, -c, '${PYTHON_CALL}']`, ''],
   ['a line of Python in args', `image: "python:3.12", args: [python, -c, '${PYTHON_CALL}']`, ''],
   ['the entry point of a built image', 'image: "localhost:5000/client:1"', BUILD_CLIENT],
@@ -136,6 +138,7 @@ test.each([
   ['may call the old one is a question', shellScript(CALL_AT_START), 'not-judged'],
   ['only sleeps passes', 'image: "busybox:1.36", command: [sleep, "3600"]', 'passed'],
   ['only prints passes', shellScript('while true; do echo hello; sleep 5; done'), 'passed'],
+  ['only writes a file passes', shellScript('date > /tmp/$HOSTNAME 2>&1; sleep 3600'), 'passed'],
 ])('a new port beside a bare pod that %s', async (_, container, result) => {
   const lab = labWith(application('web'));
   lab.run(applying(barePod(container)));

@@ -9,6 +9,8 @@ export interface Script {
   readonly parameters: ReadonlySet<string>;
   /** The variables that it assigns, or of which it uses only a part. */
   readonly changed: ReadonlySet<string>;
+  /** The targets of all its redirections, such as `/data/$NAME.log`. */
+  readonly targets: readonly string[];
 }
 
 export interface Statement extends Position {
@@ -85,19 +87,21 @@ function parsed(text: string): Script | 'invalid' | undefined {
 function fromTree(tree: ParsedScript): Script | 'invalid' {
   if (tree.errors?.length) return 'invalid';
   const statements: Statement[] = [];
+  const targets: string[] = [];
   const [parameters, changed] = [new Set<string>(), new Set<string>()];
   const visit = (node: SyntaxNode, position: Position): void => {
     if (node.type === 'SimpleExpansion') parameters.add(node.text.slice(1));
     if (node.type === 'ParameterExpansion') parameters.add(node.parameter);
     if (node.type === 'ParameterExpansion' && node.operation?.type === 'Remove') changed.add(node.parameter);
     if (node.type === 'Assignment') changed.add(node.name);
+    if (node.type === 'Redirect' && node.target !== undefined) targets.push(node.target.value);
     loadShellParser().forEachChild(node, (child) => visit(child, { ...position, ...positionIn(node, child) }));
     if (node.type === 'Redirected')
       statements.push({ ...plainStatement([]), ...position, ...streamsOf(node.redirects) });
     if (node.type === 'Command') statements.push(...statementsIn(node, position));
   };
   visit(tree, TOP);
-  return { tree, statements, parameters, changed };
+  return { tree, statements, parameters, changed, targets };
 }
 
 /** The command, and those of a script that it gives to another shell: `timeout 60 sh -c SCRIPT`. */
