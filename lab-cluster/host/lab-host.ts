@@ -12,13 +12,6 @@ import { callOf } from './request-check.ts';
 import type { CallMethod } from './served-methods.ts';
 import { textToSend } from '../base/text/internal-error.ts';
 
-const API_WRITERS: ReadonlySet<LabRequest['method']> = new Set([
-  'api',
-  'sendManifests',
-  'installRelease',
-  'uninstallRelease',
-]);
-
 export class LabHost {
   readonly #post: (message: LabMessage) => void;
   readonly #lab: Lab;
@@ -61,8 +54,7 @@ export class LabHost {
       // a crash.
       if (keeper.isKeeping && this.#lab.changeCount !== changesBefore) {
         const problem = await keeper.save();
-        // Only a write to the API fails if saving does. Other changes, such as killing a process, still take effect.
-        if (problem !== undefined && API_WRITERS.has(request.method)) throw new Error(problem);
+        if (problem !== undefined && call.writesObjects) throw new Error(problem);
       }
       this.#post({ id: request.id, result });
     } catch (error) {
@@ -76,7 +68,7 @@ export class LabHost {
    */
   #start(call: ReturnType<typeof callOf>): unknown {
     if (typeof call === 'string') throw new Error(call);
-    const pending = call(this.#lab);
+    const pending = call.run(this.#lab);
     // The cluster must run before the result is awaited, because the result usually depends on work that it has yet to
     // do.
     this.#lab.afterChange();

@@ -269,6 +269,10 @@ export class Lab {
     this.#cancelPending(reason);
   }
 
+  throwIfFailed(): void {
+    if (this.#failure !== '') throw clusterStopped(this.#failure);
+  }
+
   /**
    * Applies an input with `put` and waits for its answer. The promise is rejected if the cluster is replaced or fails
    * before.
@@ -443,7 +447,7 @@ export class Lab {
   /** Returns the cluster for an input, after its clock has caught up with real time. */
   #input(): Cluster {
     const cluster = this.cluster;
-    if (this.#failure !== '') throw clusterStopped(this.#failure);
+    this.throwIfFailed();
     this.changeCount++;
     this.#pace?.catchUp();
     return cluster;

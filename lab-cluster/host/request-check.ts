@@ -5,8 +5,11 @@ import { isMap } from './methods/checks.ts';
 import { methods } from './methods/registry.ts';
 import { guardedAnswer } from './secrecy.ts';
 
-/** Runs a method with the parameters of its request. Returns the result or a promise of it. */
-type Call = (lab: Lab) => unknown;
+interface Call {
+  /** Runs a method with the parameters of its request. Returns the result or a promise of it. */
+  readonly run: (lab: Lab) => unknown;
+  readonly writesObjects: boolean;
+}
 
 const byName = new Map<unknown, (typeof methods)[number]>(methods.map((method) => [method.name, method]));
 
@@ -26,7 +29,10 @@ export function callOf(request: unknown): Call | string {
   }
   // The cast is safe: the type of the method's `params` is derived from the checks above.
   const run = method.run as (lab: Lab, checked: unknown) => unknown;
-  return (lab) => guardedAnswer(lab, method.name, () => run(lab, params));
+  return {
+    run: (lab) => guardedAnswer(lab, method.name, () => run(lab, params)),
+    writesObjects: method.writesObjects === true,
+  };
 }
 
 /** Formats a value for an error message, in a few characters. */

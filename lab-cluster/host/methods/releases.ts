@@ -46,6 +46,7 @@ export const installRelease = defineMethod({
     /** The release is a part of this action. */
     action: optional(actionMark),
   },
+  writesObjects: true,
   run: (lab, { files, dryRun, needs = [], action, ...request }) =>
     loadHelm()[dryRun ? 'diffRelease' : 'installOrUpgrade'](
       usingStandIns(apiOf(lab, action), needs, request.namespace),
@@ -57,6 +58,7 @@ export const installRelease = defineMethod({
 export const uninstallRelease = defineMethod({
   name: 'uninstallRelease',
   params: { name: text, namespace: text },
+  writesObjects: true,
   run: (lab, request) => loadHelm().uninstallRelease(apiOf(lab), request),
 });
 
@@ -87,8 +89,7 @@ export function apiOf(lab: Lab, action?: ActionMark): ReleaseApi {
   const { cluster } = lab;
   const checkCluster = (): void => {
     if (lab.cluster !== cluster) throw new Error('the cluster was rewound or replaced before the command had finished');
-    const { phase, failure } = lab.state();
-    if (phase === 'failed') throw new Error(failure);
+    lab.throwIfFailed();
   };
   return {
     dateMs: () => cluster.dateMs,

@@ -1,6 +1,7 @@
-// Tests that the worker applies and deletes many objects without a wait between them.
+// Tests that the worker applies many objects without a wait between them, and confirms only what it has saved.
 import { expect, test } from 'vitest';
 import { HostedLab } from '../../testing/fixtures/hosted-lab.ts';
+import type { SavedFile } from '../saved-folder-types.ts';
 
 const objects = Array.from({ length: 50 }, (_, index) => ({
   apiVersion: 'v1',
@@ -22,4 +23,24 @@ test('no request of a file waits for the next event of the cluster', async () =>
   }
   // This is the time of the fake clock, which the test advances by 10 ms whenever it finds no answer.
   expect(lab.platform.ms - startMs).toBeLessThan(2_000);
+});
+
+test('Apply fails if the disk becomes full while its objects are saved', async () => {
+  let problem: string | undefined;
+  // Saving has worked so far, so the file has no problem that would reject a request in advance.
+  const file: SavedFile = {
+    problem: undefined,
+    afterSave: (act) => act(problem),
+    follow() {},
+    touch() {},
+    close: () => Promise.resolve(),
+  };
+  const lab = new HostedLab({ openSaved: () => Promise.resolve({ result: { outcome: 'kept' }, file }) });
+  await lab.ask('keep', { dir: 'saved', holder: 'test' });
+  await lab.ask('start', { workers: 1 });
+  problem = 'the disk is full';
+  const action = { id: 'apply', command: 'apply' };
+  await expect(
+    lab.ask('sendManifests', { verb: 'apply', objects, source: 'a.yaml', namespace: 'default', action }),
+  ).rejects.toThrow(problem);
 });
