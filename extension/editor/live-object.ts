@@ -38,7 +38,7 @@ export class LiveObject {
   /** The resourceVersion in a text → the state of the object that the author of this text knows. */
   readonly #seen: Map<string, KubeObject>;
   #newest: KubeObject | undefined;
-  /** The editor then has the user's text, even if the object changes back to what was read. */
+  /** Whether a save has changed the object. The editor shows the user's text, even if the object changes back. */
   #hasChangedSinceRead = false;
 
   /** `earlier` has the versions that the user saw before a reload. */
@@ -68,7 +68,7 @@ export class LiveObject {
     return object;
   }
 
-  /** True if more than the status has changed since `read`. */
+  /** True if a save has changed the object since `read`, or if more than its status differs now. */
   async isOutdated(): Promise<boolean> {
     const live = await readObject<KubeObject>(this.#api, this.ref);
     return this.#hasChangedSinceRead || !hasSameIntent(this.#newest, live);

@@ -54,7 +54,7 @@ export class LabHost {
       // a crash.
       if (keeper.isKeeping && this.#lab.changeCount !== changesBefore) {
         const problem = await keeper.save();
-        if (problem !== undefined && call.writesObjects) throw new Error(problem);
+        if (problem !== undefined && call.writesObjects()) throw new Error(problem);
       }
       this.#post({ id: request.id, result });
     } catch (error) {

@@ -8,7 +8,7 @@ import { guardedAnswer } from './secrecy.ts';
 interface Call {
   /** Runs a method with the parameters of its request. Returns the result or a promise of it. */
   readonly run: (lab: Lab) => unknown;
-  readonly writesObjects: boolean;
+  readonly writesObjects: () => boolean;
 }
 
 const byName = new Map<unknown, (typeof methods)[number]>(methods.map((method) => [method.name, method]));
@@ -27,11 +27,12 @@ export function callOf(request: unknown): Call | string {
     const value = params?.[field];
     if (!holds(value)) return `${method.name}: ${field} must be ${words}, not ${shown(value)}`;
   }
-  // The cast is safe: the type of the method's `params` is derived from the checks above.
+  // The casts are safe: the type of the method's `params` is derived from the checks above.
   const run = method.run as (lab: Lab, checked: unknown) => unknown;
+  const writesObjects = method.writesObjects as ((checked: unknown) => boolean) | undefined;
   return {
     run: (lab) => guardedAnswer(lab, method.name, () => run(lab, params)),
-    writesObjects: method.writesObjects === true,
+    writesObjects: () => writesObjects?.(params) ?? false,
   };
 }
 

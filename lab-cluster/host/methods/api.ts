@@ -33,7 +33,7 @@ export const api = defineMethod({
     ignoresWarnings: optional(mark),
     onlyResumes: optional(mark),
   } satisfies ChecksOf<ApiRequest>,
-  writesObjects: true,
+  writesObjects: storesObjects,
   run(lab, request): ApiResponse | Promise<ApiResponse> {
     if (request.method === 'GET') return lab.cluster.read(request);
     if (lab.feature(Keeper).problem !== undefined && storesObjects(request))

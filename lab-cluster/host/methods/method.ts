@@ -7,8 +7,11 @@ export interface Method<Name extends string, Params extends Checks, Result> {
   readonly name: Name;
   /** A request with other parameters is rejected before `run`, because a rewind would apply an invalid input again. */
   readonly params: Params;
-  /** Such a method fails if its changes cannot be saved. Others, such as killing a process, still take effect. */
-  readonly writesObjects?: true;
+  /**
+   * Whether a request writes API objects. It then fails if they cannot be saved. Other changes, such as killing a
+   * process, still succeed.
+   */
+  readonly writesObjects?: (params: ParamsOf<Params>) => boolean;
   /** Returns the answer or a promise of it; an error becomes the answer of the request. */
   readonly run: (lab: Lab, params: ParamsOf<Params>) => Result;
 }

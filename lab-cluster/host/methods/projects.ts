@@ -136,7 +136,7 @@ export const addOnManifest = defineMethod({
 export const supplyProject = defineMethod({
   name: 'supplyProject',
   params: { needs: needList, images: imageList, action: optional(actionMark) },
-  writesObjects: true,
+  writesObjects: () => true,
   async run(lab, { needs, images, action }) {
     const api = apiForAction(kubeApiOf(lab), action && { ...action, isStandIn: true });
     if (images.length > 0) lab.applyFault({ type: 'registry', change: 'project', images });

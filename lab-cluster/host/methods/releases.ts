@@ -46,7 +46,7 @@ export const installRelease = defineMethod({
     /** The release is a part of this action. */
     action: optional(actionMark),
   },
-  writesObjects: true,
+  writesObjects: ({ dryRun }) => dryRun !== true,
   run: (lab, { files, dryRun, needs = [], action, ...request }) =>
     loadHelm()[dryRun ? 'diffRelease' : 'installOrUpgrade'](
       usingStandIns(apiOf(lab, action), needs, request.namespace),
@@ -58,7 +58,7 @@ export const installRelease = defineMethod({
 export const uninstallRelease = defineMethod({
   name: 'uninstallRelease',
   params: { name: text, namespace: text },
-  writesObjects: true,
+  writesObjects: () => true,
   run: (lab, request) => loadHelm().uninstallRelease(apiOf(lab), request),
 });
 

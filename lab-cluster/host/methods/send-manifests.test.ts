@@ -25,7 +25,7 @@ test('no request of a file waits for the next event of the cluster', async () =>
   expect(lab.platform.ms - startMs).toBeLessThan(2_000);
 });
 
-test('Apply fails if the disk becomes full while its objects are saved', async () => {
+test('Apply fails if its objects cannot be saved, but Diff still works', async () => {
   let problem: string | undefined;
   // Saving has worked so far, so the file has no problem that would reject a request in advance.
   const file: SavedFile = {
@@ -40,7 +40,7 @@ test('Apply fails if the disk becomes full while its objects are saved', async (
   await lab.ask('start', { workers: 1 });
   problem = 'the disk is full';
   const action = { id: 'apply', command: 'apply' };
-  await expect(
-    lab.ask('sendManifests', { verb: 'apply', objects, source: 'a.yaml', namespace: 'default', action }),
-  ).rejects.toThrow(problem);
+  const apply = { verb: 'apply', objects, source: 'a.yaml', namespace: 'default', action } as const;
+  expect(await lab.ask('sendManifests', { ...apply, dryRun: true })).toHaveLength(objects.length);
+  await expect(lab.ask('sendManifests', apply)).rejects.toThrow(problem);
 });

@@ -20,7 +20,7 @@ export const sendManifests = defineMethod({
     dryRun: optional(flag),
     action: actionMark,
   },
-  writesObjects: true,
+  writesObjects: ({ dryRun }) => dryRun !== true,
   run(lab, { verb, objects, action, source, namespace, dryRun = false }) {
     const api = kubeApiOf(lab);
     return KUBECTL[verb](apiForAction(api, action), new RestMapper(api), objects, { source, namespace, dryRun });

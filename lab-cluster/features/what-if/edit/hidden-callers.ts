@@ -73,7 +73,7 @@ function mayCall(
   return image !== undefined && (hasProgram || image.args === 'command' || image.entrypoint !== undefined);
 }
 
-/** Only the text before the first expansion is certain. */
+/** Whether the target of a redirection may expand to a socket's path. Only its start is certain. */
 function mayBecomeSocket(target: string): boolean {
   const [start = ''] = target.split(/[$`{]/);
   return SOCKET_FOLDERS.some((folder) => start.startsWith(folder) || (start !== target && folder.startsWith(start)));

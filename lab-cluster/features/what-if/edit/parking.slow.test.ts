@@ -87,6 +87,8 @@ const CALL_LATER = 'a=we; while true; do sleep 600; wget -qO- -T 2 http://$a""b 
 const PYTHON_CALL = 'import time, urllib.request as r; r.urlopen("http://" + "we" + "b", timeout=2); time.sleep(99999)';
 const BASH_CALL = 'a=we; echo > /dev/tcp/$a""b/80 || exit 1; sleep infinity';
 const COMPUTED_CALL = 'a=/dev/t; b=we; echo > "$a"cp/"$b"b/80 || exit 1; sleep infinity';
+const CALL_IN_HOOK = `image: "ubuntu:24.04", command: [sleep, infinity],
+  lifecycle: {preStop: {exec: {command: [timeout, "2", bash, -c, 'a=we; echo > /dev/tcp/$a""b/80']}}}`;
 const BUILD_CLIENT = `mkdir client; cd client
 echo '${CALL_AT_START}' > start.sh
 printf 'FROM busybox:1.36\\nCOPY start.sh /\\nENTRYPOINT ["sh", "/start.sh"]\\n' > Dockerfile
@@ -136,6 +138,7 @@ sleep 15; kubectl scale deployment web --replicas=1; sleep 60`);
 
 test.each([
   ['may call the old one is a question', shellScript(CALL_AT_START), 'not-judged'],
+  ['may call it in a hook is a question', CALL_IN_HOOK, 'not-judged'],
   ['only sleeps passes', 'image: "busybox:1.36", command: [sleep, "3600"]', 'passed'],
   ['only prints passes', shellScript('while true; do echo hello; sleep 5; done'), 'passed'],
   ['only writes a file passes', shellScript('date > /tmp/$HOSTNAME 2>&1; sleep 3600'), 'passed'],
