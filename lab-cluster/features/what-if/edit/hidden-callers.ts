@@ -6,15 +6,19 @@ import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import {
   baseName,
   type CommandLine,
   commandLinesOf,
+  startLineOf,
 } from '../../../manifests/application/hazards/reading/command-lines.ts';
 import { imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
 import { filesOf, mountsOf } from '../../../manifests/application/hazards/reading/mounts.ts';
+import { allAddressesOf } from '../../../manifests/application/links/address-link.ts';
+import { serviceHostOf } from '../../../manifests/application/links/service-host.ts';
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import { type PlacedContainer, type Workload, workloadOf } from '../../../manifests/application/workload.ts';
 import type { EditedObject } from './applied-edit.ts';
@@ -26,14 +30,47 @@ const CLIENT_PROGRAMS = ['curl', 'wget', 'nc'];
 /** In bash, a redirection to one of these opens a connection, whatever the program is. */
 const SOCKET_FOLDERS = ['/dev/tcp/', '/dev/udp/'];
 
-/** The keys of the workloads that run the user's own code, if the edit takes a port from a Service. */
+/** If the edit takes a port from a Service: the keys of the workloads that name it, or run the user's own code. */
 export function hiddenCallers(cluster: Cluster, edited: readonly EditedObject[]): readonly string[] {
   if (!edited.some(losesPort)) return [];
   const { around } = cluster.parts.application.at();
   return [...userObjects(cluster)].flatMap(([key, object]) => {
     const workload = hasEnded(object) ? undefined : workloadOf(object);
-    return workload?.containers.some((placed) => runsOwnCode(placed, workload, around)) ? key : [];
+    if (workload === undefined) return [];
+    const hasOwnCode = workload.containers.some((placed) => runsOwnCode(placed, workload, around));
+    return hasOwnCode || namesChangedService(workload, edited, around) ? key : [];
   });
+}
+
+/**
+ * Whether the workload names a Service that has lost a port, and leaves the choice of the port to its program. A link
+ * already checks a port that the address includes.
+ */
+export function namesChangedService(
+  workload: Workload,
+  edited: readonly EditedObject[],
+  around: Surroundings,
+): boolean {
+  const { namespace } = workload.object.metadata;
+  const isOwn = ({ metadata, spec }: Service): boolean =>
+    metadata.namespace === namespace && matchesLabels(spec.selector, workload.labels);
+  const services = edited.filter(losesPort).map(({ after }) => after as Service);
+  const others = services.filter((service) => !isOwn(service));
+  if (others.length === 0) return false;
+  return hostsWithoutPort(workload, around).some((host) => {
+    const wants = serviceHostOf(host, namespace, around)?.wants;
+    return others.some(({ metadata }) => metadata.name === wants?.name && metadata.namespace === wants.namespace);
+  });
+}
+
+/** Any argument may be a host, as in `--upstream web` or `--url=web/health`. */
+function hostsWithoutPort(workload: Workload, around: Surroundings): readonly string[] {
+  const addresses = allAddressesOf(workload, around).filter(({ port }) => port === undefined);
+  const words = workload.containers.flatMap((placed) => startLineOf(placed)?.words ?? []);
+  return [
+    ...addresses.map(({ host }) => host),
+    ...words.flatMap(({ text }) => /^(?:-[\w.-]+=)?([\w.-]+)(?:\/|$)/.exec(text)?.[1] ?? []),
+  ];
 }
 
 function hasEnded(object: KubeObject): boolean {
@@ -70,7 +107,9 @@ function mayCall(
   if (isQuiet || shell?.operands.length === 0) return false;
   if (shell !== undefined) return true;
   if (use !== 'start') return CLIENT_PROGRAMS.includes(programs?.[0] ?? '');
-  return image !== undefined && (hasProgram || image.args === 'command' || image.entrypoint !== undefined);
+  if (image === undefined) return false;
+  const isClient = CLIENT_PROGRAMS.includes(image.server?.[0] ?? '');
+  return isClient || hasProgram || image.args === 'command' || image.entrypoint !== undefined;
 }
 
 /** Whether the target of a redirection may expand to a socket's path. Only its start is certain. */

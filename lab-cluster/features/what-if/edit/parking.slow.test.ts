@@ -148,6 +148,28 @@ test.each([
   expect(await lab.tryEdit(NEW_PORT)).toMatchObject({ result });
 });
 
+test.each([
+  ['names the Service', 'args: [-f, web]'],
+  ['gets its address from a variable', 'args: [-f, "$(WEB_SERVICE_HOST)"]'],
+])('a new port fails beside a nightly curl that %s', async (_, args) => {
+  const lab = labWith(application('web'));
+  const pod = `{restartPolicy: Never, containers: [{name: main, image: curlimages/curl, ${args}}]}`;
+  const spec = `{schedule: "0 3 * * *", jobTemplate: {spec: {template: {spec: ${pod}}}}}`;
+  lab.run(applying(`{apiVersion: batch/v1, kind: CronJob, metadata: {name: nightly}, spec: ${spec}}\n`));
+  expect(await lab.tryEdit(NEW_PORT)).toMatchObject({ result: 'failed' });
+});
+
+test.each([
+  ['env: [{name: WEB_HOST, value: web}]', 'not-judged'],
+  ['args: [--upstream, web]', 'not-judged'],
+  ['args: ["--url=web.default.svc/health"]', 'not-judged'],
+  ['args: [--upstream, blog]', 'passed'],
+])('a new port beside an unknown image with %s: %s', async (setting, result) => {
+  const lab = labWith(application('web'));
+  lab.run(applying(client(`image: "acme/client:1", ${setting}`)));
+  expect(await lab.tryEdit(NEW_PORT)).toMatchObject({ result });
+});
+
 test('a new port passes beside a Job that has finished', async () => {
   const lab = labWith(application('web'));
   lab.run('kubectl create job once --image=busybox:1.36 -- sh -c ls; sleep 30');

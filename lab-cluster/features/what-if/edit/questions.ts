@@ -16,6 +16,7 @@ import { storeKeyOf, workloadsOf } from '../../runner/waiting.ts';
 import type { EditedObject } from './applied-edit.ts';
 import { userObjects } from './concerned.ts';
 import { type EditedCopy, editedData } from './doubts.ts';
+import { namesChangedService } from './hidden-callers.ts';
 
 /** Kubernetes alone acts on these fields of a pod, whatever program runs in it. */
 const POD_FIELDS = [
@@ -130,6 +131,8 @@ function reachesProgram(workload: KubeObject, copy: EditedCopy): boolean {
   const leadsHere = (route: KubeObject): boolean =>
     objectsBehind(route, cluster.parts.application.at()).some((each) => storeKeyOf(cluster, each) === key);
   if (editedData(workload, copy) !== undefined) return true;
+  const caller = copy.callers.includes(key) ? workloadOf(workload) : undefined;
+  if (caller !== undefined && namesChangedService(caller, edited, cluster.parts.application.at().around)) return true;
   return edited.some((each) => (each.key === key ? changesProgram(each) : changesPaths(each) && leadsHere(each.after)));
 }
 
