@@ -66,6 +66,8 @@ export interface RejectedApply {
   readonly source: string;
   readonly line: number | undefined;
   readonly remedy?: Remedy | undefined;
+  /** How many other objects the API server accepted. Undefined if there are none. */
+  readonly acceptedCount?: number | undefined;
   /** The newest action at that time. A later one takes the card. */
   readonly after: SpanId;
   readonly isEdited: boolean;

@@ -14,7 +14,7 @@ import type { Columns } from '../layout/editor-columns.ts';
 import { showLine } from './show-line.ts';
 import type { ActionMark } from '../../lab-cluster/index.ts';
 
-interface Rejection extends Pick<RejectedApply, 'sentence' | 'source' | 'remedy'> {
+interface Rejection extends Pick<RejectedApply, 'sentence' | 'source' | 'remedy' | 'acceptedCount'> {
   /** The line counts from 1. */
   readonly place?: { readonly uri: vscode.Uri; readonly line: number } | undefined;
   /** The text of its notification. */
@@ -125,8 +125,9 @@ export class Rejections implements vscode.Disposable {
 
   #post(): void {
     if (this.#newest === undefined) return this.#view.state.set({ rejection: undefined });
-    const { sentence, source, place, remedy, after, isEdited } = this.#newest;
-    this.#view.state.set({ rejection: { sentence, source, line: place?.line, remedy, after, isEdited } });
+    const { sentence, source, place, remedy, acceptedCount, after, isEdited } = this.#newest;
+    const rejection = { sentence, source, line: place?.line, remedy, acceptedCount, after, isEdited };
+    this.#view.state.set({ rejection });
   }
 }
 

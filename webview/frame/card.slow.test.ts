@@ -295,6 +295,8 @@ test('a rejected Apply has its plain sentence until the file is edited, and goes
   expect(card()[0]).toBe('Apply failed for web.yaml, line 7: replicas must be at least 0.');
   await click(button('Open line 7'));
   expect(view.sent()).toEqual([{ type: 'openRejected' }]);
+  await view.editorState({ rejection: { ...rejection, acceptedCount: 3 } });
+  expect(card()[0]).toMatch(/at least 0\. The cluster accepted 3 other objects\.$/);
   await view.editorState({ rejection: { ...rejection, isEdited: true } });
   expect(card()[0]).toBe('You have edited web.yaml since its Apply failed.');
   await click(button('Apply again'));

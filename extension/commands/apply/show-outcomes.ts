@@ -32,8 +32,12 @@ export async function showApplied(app: App, outcomes: readonly Outcome[], file: 
   if (failed === undefined || isServerFailure(failed)) {
     app.rejections.clear();
   } else {
-    const sentence = cause?.sentence ?? shortError(outcomeText([failed]));
-    const rejection = { sentence, source: underlinedIn ?? source, place: cause, remedy: refusalRemedy(failed), again };
+    const explanation = lateNamespace(failed, outcomes) ?? {
+      sentence: cause?.sentence ?? shortError(outcomeText([failed])),
+      remedy: refusalRemedy(failed),
+    };
+    const acceptedCount = outcomes.filter(({ ok, ref }) => ok && ref !== undefined).length || undefined;
+    const rejection = { ...explanation, source: underlinedIn ?? source, place: cause, acceptedCount, again };
     const isOnCard = await app.rejections.show({ ...rejection, message: messageOf(outcomes, file) });
     // The card shows one error. If there are more, the notification is still needed.
     if (isOnCard && underlinedIn === undefined && another === undefined) return;
@@ -68,6 +72,14 @@ export function showOutcomes(
 /** Undefined if the cluster has stopped. */
 export function verdictsOf({ lab }: App): Promise<Verdicts | undefined> {
   return lab.call('verdicts', null).catch(() => undefined);
+}
+
+/** The server says that the namespace is missing, but the same Apply has created it since. */
+function lateNamespace({ status }: Outcome, outcomes: readonly Outcome[]): { sentence: string } | undefined {
+  const { kind, name } = status?.details ?? {};
+  if (status?.reason !== 'NotFound' || kind !== 'namespaces') return undefined;
+  if (!outcomes.some(({ ok, ref }) => ok && ref?.plural === kind && ref.name === name)) return undefined;
+  return { sentence: `The Namespace \`${name}\` comes after an object that needs it. Move it up, or apply again.` };
 }
 
 /** The manifest is not to blame, and the cluster view already explains what is wrong with the server. */

@@ -187,6 +187,20 @@ test('a repair repeats the Apply of a closed file with its present text', () =>
     expect(await user.get(PAINT.replace('default', 'far'))).toMatchObject({ data: { colour: 'blue' } });
   }));
 
+test('a Namespace that comes too late in its file is not called missing', () => {
+  const namespace = 'apiVersion: v1\nkind: Namespace\nmetadata: { name: far }\n';
+  const files = { 'far.yaml': together(configMapText('paint\n  namespace: far'), namespace) };
+  return withUser({ files, settings }, async (user) => {
+    await user.opens('far.yaml');
+    await user.runs('applyFile');
+    expect(user.app.clusterView.state.current.rejection).toMatchObject({
+      sentence: 'The Namespace `far` comes after an object that needs it. Move it up, or apply again.',
+      remedy: undefined,
+      acceptedCount: 1,
+    });
+  });
+});
+
 test('a file gets the stand-ins of its folder, and the real object replaces one', () => {
   const files = {
     'a/shop.yaml': together(web.replace('1.27', '${TAG}'), serviceText('web', 'ClusterIP'), ingress),

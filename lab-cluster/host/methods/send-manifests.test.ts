@@ -26,11 +26,11 @@ test('no request of a file waits for the next event of the cluster', async () =>
 });
 
 test('Apply fails if its objects cannot be saved, but Diff still works', async () => {
-  let problem: string | undefined;
+  let isFull = false;
   // Saving has worked so far, so the file has no problem that would reject a request in advance.
   const file: SavedFile = {
     problem: undefined,
-    afterSave: (act) => act(problem),
+    afterSave: (act) => act(isFull ? 'the disk is full' : undefined),
     follow() {},
     touch() {},
     close: () => Promise.resolve(),
@@ -38,9 +38,9 @@ test('Apply fails if its objects cannot be saved, but Diff still works', async (
   const lab = new HostedLab({ openSaved: () => Promise.resolve({ result: { outcome: 'kept' }, file }) });
   await lab.ask('keep', { dir: 'saved', holder: 'test' });
   await lab.ask('start', { workers: 1 });
-  problem = 'the disk is full';
+  isFull = true;
   const action = { id: 'apply', command: 'apply' };
   const apply = { verb: 'apply', objects, source: 'a.yaml', namespace: 'default', action } as const;
   expect(await lab.ask('sendManifests', { ...apply, dryRun: true })).toHaveLength(objects.length);
-  await expect(lab.ask('sendManifests', apply)).rejects.toThrow(problem);
+  await expect(lab.ask('sendManifests', apply)).rejects.toThrow('the disk is full');
 });

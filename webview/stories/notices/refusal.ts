@@ -1,4 +1,5 @@
 // The notice about the user's newest request, if the API server rejected it.
+import { counted } from '../../../lab-cluster/base/text/phrases.ts';
 import { isShortFor } from '../../../lab-cluster/pictures/legend/short-names.ts';
 import { lastRefusal } from '../../store/cluster-state.ts';
 import { rejection } from '../../store/facts.ts';
@@ -15,11 +16,16 @@ export function rejectedApply(state: ViewData): ViewData['rejection'] {
 export function refusals(state: ViewData): readonly Notice[] {
   const applied = rejectedApply(state);
   if (applied !== undefined) {
-    const { source, line, remedy, isEdited } = applied;
+    const { source, line, remedy, acceptedCount, isEdited } = applied;
     const name = `**${withoutMarks(source)}**`;
+    const reason = withoutMarks(applied.sentence);
+    const explanation =
+      acceptedCount === undefined
+        ? reason
+        : `${sentence(reason)} The cluster accepted ${counted(acceptedCount, 'other object')}.`;
     const text = isEdited
       ? `You have edited ${name} since its Apply failed.`
-      : `Apply failed for ${name}${line === undefined ? '' : `, line ${line}`}: ${withoutMarks(applied.sentence)}`;
+      : `Apply failed for ${name}${line === undefined ? '' : `, line ${line}`}: ${explanation}`;
     return [{ ...blankNotice, text, remedy, isRefusal: true }];
   }
   const refusal = isPast(state) || state.withdrawn === state.lab?.newest ? undefined : lastRefusal(state);
