@@ -1,7 +1,7 @@
 // Names this release, and the commit that it was built from.
 
 /** As in package.json. A session file names it. */
-export const RELEASE = '0.51.0';
+export const RELEASE = '0.52.0';
 
 /** The build defines it in a Git checkout. Code that runs from source has no such name. */
 declare const BUILD_COMMIT: string | undefined;
