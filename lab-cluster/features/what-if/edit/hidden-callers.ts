@@ -4,11 +4,12 @@ import { isJobFinished } from '../../../api/batch/job/finished.ts';
 import type { Job } from '../../../api/batch/job/types.ts';
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import type { Service } from '../../../api/core/service/types.ts';
+import type { Service, ServicePort } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
+import type { Address } from '../../../manifests/application/addresses.ts';
 import {
   baseName,
   type CommandLine,
@@ -17,7 +18,7 @@ import {
 } from '../../../manifests/application/hazards/reading/command-lines.ts';
 import { imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
 import { filesOf, mountsOf } from '../../../manifests/application/hazards/reading/mounts.ts';
-import { allAddressesOf } from '../../../manifests/application/links/address-link.ts';
+import { addressLink, allAddressesOf } from '../../../manifests/application/links/address-link.ts';
 import { serviceHostOf } from '../../../manifests/application/links/service-host.ts';
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import { type PlacedContainer, type Workload, workloadOf } from '../../../manifests/application/workload.ts';
@@ -29,6 +30,8 @@ const QUIET_PROGRAMS = ['sleep', 'tail', 'cat', 'echo', 'date', 'touch', 'true',
 const CLIENT_PROGRAMS = ['curl', 'wget', 'nc'];
 /** In bash, a redirection to one of these opens a connection, whatever the program is. */
 const SOCKET_FOLDERS = ['/dev/tcp/', '/dev/udp/'];
+/** After an optional `--option=`. A path with a dot, such as `api/worker.py`, is taken for a file. */
+const HOST_IN_ARGUMENT = /^(?:-[\w.-]+=)?([\w.-]+)(?:\/[^.]*)?$/;
 
 /** If the edit takes a port from a Service: the keys of the workloads that name it, or run the user's own code. */
 export function hiddenCallers(cluster: Cluster, edited: readonly EditedObject[]): readonly string[] {
@@ -42,35 +45,40 @@ export function hiddenCallers(cluster: Cluster, edited: readonly EditedObject[])
   });
 }
 
-/**
- * Whether the workload names a Service that has lost a port, and leaves the choice of the port to its program. A link
- * already checks a port that the address includes.
- */
+/** Whether the workload has an address of an edited Service that may mean a port which the edit has taken away. */
 export function namesChangedService(
   workload: Workload,
   edited: readonly EditedObject[],
   around: Surroundings,
 ): boolean {
   const { namespace } = workload.object.metadata;
-  const isOwn = ({ metadata, spec }: Service): boolean =>
-    metadata.namespace === namespace && matchesLabels(spec.selector, workload.labels);
-  const services = edited.filter(losesPort).map(({ after }) => after as Service);
-  const others = services.filter((service) => !isOwn(service));
-  if (others.length === 0) return false;
-  return hostsWithoutPort(workload, around).some((host) => {
-    const wants = serviceHostOf(host, namespace, around)?.wants;
-    return others.some(({ metadata }) => metadata.name === wants?.name && metadata.namespace === wants.namespace);
+  return edited.filter(losesPort).some((change) => {
+    const { metadata, spec } = change.after as Service;
+    const isOwn = metadata.namespace === namespace && matchesLabels(spec.selector, workload.labels);
+    // The clients of a headless Service connect to its pods, whichever ports it lists.
+    if (isOwn || spec.clusterIP === 'None') return false;
+    const lost = lostPorts(change).map(({ port }) => port);
+    return uncheckedAddresses(workload, around).some(({ host, port }) => {
+      const wants = serviceHostOf(host, namespace, around)?.wants;
+      const isNamed = wants?.name === metadata.name && wants.namespace === metadata.namespace;
+      return isNamed && (port === undefined || lost.includes(port));
+    });
   });
 }
 
-/** Any argument may be a host, as in `--upstream web` or `--url=web/health`. */
-function hostsWithoutPort(workload: Workload, around: Surroundings): readonly string[] {
-  const addresses = allAddressesOf(workload, around).filter(({ port }) => port === undefined);
-  const words = workload.containers.flatMap((placed) => startLineOf(placed)?.words ?? []);
+/** A broken link has its own warning. Any argument may be a host too, as in `--upstream web` or `--url=web/health`. */
+function uncheckedAddresses(workload: Workload, around: Surroundings): readonly Pick<Address, 'host' | 'port'>[] {
+  const addresses = allAddressesOf(workload, around);
+  const hosts = workload.containers.flatMap(argumentsOf).flatMap((text) => HOST_IN_ARGUMENT.exec(text)?.[1] ?? []);
   return [
-    ...addresses.map(({ host }) => host),
-    ...words.flatMap(({ text }) => /^(?:-[\w.-]+=)?([\w.-]+)(?:\/|$)/.exec(text)?.[1] ?? []),
+    ...addresses.filter((address) => addressLink(workload, address, around)?.state !== 'broken'),
+    ...hosts.map((host) => ({ host })),
   ];
+}
+
+function argumentsOf(placed: PlacedContainer): readonly string[] {
+  const { words = [], hasProgram = false } = startLineOf(placed) ?? {};
+  return words.slice(hasProgram ? 1 : 0).map(({ text }) => text);
 }
 
 function hasEnded(object: KubeObject): boolean {
@@ -78,14 +86,14 @@ function hasEnded(object: KubeObject): boolean {
   return object.kind === 'Pod' && isPodTerminal(object as Pod);
 }
 
-export function losesPort({ before, after }: EditedObject): boolean {
-  if (before?.kind !== 'Service') return false;
-  const kept = portsOf(after as Service);
-  return portsOf(before as Service).some((port) => !kept.includes(port));
+export function losesPort(change: EditedObject): boolean {
+  return lostPorts(change).length > 0;
 }
 
-function portsOf({ spec }: Service): readonly string[] {
-  return (spec.ports ?? []).map(({ port, protocol }) => `${port}/${protocol}`);
+function lostPorts({ before, after }: EditedObject): readonly ServicePort[] {
+  if (before?.kind !== 'Service') return [];
+  const [had, kept] = [(before as Service).spec.ports ?? [], (after as Service).spec.ports ?? []];
+  return had.filter((old) => !kept.some(({ port, protocol }) => port === old.port && protocol === old.protocol));
 }
 
 /** The code may be in a built image, on a command line, or in a mounted script that the image's entry point runs. */

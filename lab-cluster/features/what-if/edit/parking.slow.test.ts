@@ -163,7 +163,12 @@ test.each([
   ['env: [{name: WEB_HOST, value: web}]', 'not-judged'],
   ['args: [--upstream, web]', 'not-judged'],
   ['args: ["--url=web.default.svc/health"]', 'not-judged'],
+  ['args: [--upstream, "web:80"]', 'not-judged'],
+  ['env: [{name: UPSTREAM, value: "web:80"}]', 'not-judged'],
+  ['env: [{name: WEB_HOST, value: "http://web"}]', 'not-judged'],
+  ['env: [{name: WEB_URL, value: "http://web:80"}]', 'not-judged'],
   ['args: [--upstream, blog]', 'passed'],
+  ['command: [web, web/worker.py]', 'passed'],
 ])('a new port beside an unknown image with %s: %s', async (setting, result) => {
   const lab = labWith(application('web'));
   lab.run(applying(client(`image: "acme/client:1", ${setting}`)));
