@@ -66,7 +66,7 @@ export interface RejectedApply {
   readonly source: string;
   readonly line: number | undefined;
   readonly remedy?: Remedy | undefined;
-  /** How many other objects the API server accepted. Undefined if there are none. */
+  /** How many other objects the API server accepted. */
   readonly acceptedCount?: number | undefined;
   /** The newest action at that time. A later one takes the card. */
   readonly after: SpanId;

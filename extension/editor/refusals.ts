@@ -54,7 +54,7 @@ export class Refusals implements vscode.Disposable {
       if (outcome.ok) continue;
       const outline = outcome.status && this.#outlineOf(document, outcome);
       if (outcome.status !== undefined && outline !== undefined)
-        found.push(...(await this.#diagnostics(document, outline, outcome.status)));
+        found.push(...(await this.#diagnostics(document, outline, outcome.status, lateNamespace(outcome, outcomes))));
       else isComplete = false;
     }
     if (document.version !== version) return false;
@@ -87,10 +87,12 @@ export class Refusals implements vscode.Disposable {
     );
   }
 
+  /** `explanation` replaces the usual one. */
   async #diagnostics(
     document: vscode.TextDocument,
     outline: Pick<ManifestOutline, 'start' | 'end'>,
     status: Status,
+    explanation?: string,
   ): Promise<readonly vscode.Diagnostic[]> {
     const isInside = ({ range }: vscode.Diagnostic): boolean => {
       const offset = document.offsetAt(range.start);
@@ -106,7 +108,7 @@ export class Refusals implements vscode.Disposable {
     const known = new Set(own.flatMap(({ original, message }) => (original ?? message).split('\n')));
     return problems
       .filter(({ original, message }) => !(original ?? message).split('\n').some((line) => known.has(line)))
-      .map((problem) => diagnosticOf(document, outline.start, problem));
+      .map((problem) => diagnosticOf(document, outline.start, { ...problem, ...(explanation && { explanation }) }));
   }
 }
 
@@ -137,6 +139,15 @@ export function refusalRemedy({ status, ref }: Outcome): Remedy | undefined {
   }
   const remedy = status?.reason === 'NotFound' && kind === 'namespaces' ? namespaceRemedy(name) : undefined;
   return remedy && { ...remedy, label: `${remedy.label} and apply` };
+}
+
+/** The explanation if the server has missed a namespace that the same Apply created afterwards. */
+export function lateNamespace({ status }: Outcome, outcomes: readonly Outcome[]): string | undefined {
+  const { kind, name } = status?.details ?? {};
+  if (status?.reason !== 'NotFound' || kind !== 'namespaces') return undefined;
+  if (!outcomes.some(({ change, ref }) => change === 'created' && ref?.plural === kind && ref.name === name))
+    return undefined;
+  return `The Namespace \`${name}\` comes after an object that needs it. Move it up, or apply again.`;
 }
 
 /** Such an error quotes the whole patch and names no field, so the editor's own error says more. */

@@ -20,6 +20,10 @@ export function outcomeText(outcomes: readonly Outcome[]): string {
   return `${lines.slice(0, maxQuoted).join(' · ')}${more}`;
 }
 
+export function countAccepted(outcomes: readonly Outcome[]): number {
+  return outcomes.filter(({ ok, ref }) => ok && ref !== undefined).length;
+}
+
 /**
  * The message for the status bar if the server accepted all objects. Only objects without a problem or an assumption
  * get the tick.

@@ -4,9 +4,9 @@ import { vscode } from '../../vscode.ts';
 import type { App } from '../../app.ts';
 import type { Outcome } from '../../../lab-cluster/clients/kubectl/apply.ts';
 import type { Verdicts } from '../../../lab-cluster/index.ts';
-import { isUnreadablePatch, refusalRemedy, type UnderlinedError } from '../../editor/refusals.ts';
+import { isUnreadablePatch, lateNamespace, refusalRemedy, type UnderlinedError } from '../../editor/refusals.ts';
 import { showWarning } from '../../notifications.ts';
-import { acceptedText, outcomeText, shortError } from './outcome-text.ts';
+import { acceptedText, countAccepted, outcomeText, shortError } from './outcome-text.ts';
 
 const ACCEPTED_MS = 8000;
 const REJECTED_MS = 12_000;
@@ -32,12 +32,15 @@ export async function showApplied(app: App, outcomes: readonly Outcome[], file: 
   if (failed === undefined || isServerFailure(failed)) {
     app.rejections.clear();
   } else {
-    const explanation = lateNamespace(failed, outcomes) ?? {
-      sentence: cause?.sentence ?? shortError(outcomeText([failed])),
-      remedy: refusalRemedy(failed),
+    const late = lateNamespace(failed, outcomes);
+    const rejection = {
+      sentence: cause?.sentence ?? late ?? shortError(outcomeText([failed])),
+      source: underlinedIn ?? source,
+      place: cause,
+      remedy: late === undefined ? refusalRemedy(failed) : undefined,
+      acceptedCount: countAccepted(outcomes),
+      again,
     };
-    const acceptedCount = outcomes.filter(({ ok, ref }) => ok && ref !== undefined).length || undefined;
-    const rejection = { ...explanation, source: underlinedIn ?? source, place: cause, acceptedCount, again };
     const isOnCard = await app.rejections.show({ ...rejection, message: messageOf(outcomes, file) });
     // The card shows one error. If there are more, the notification is still needed.
     if (isOnCard && underlinedIn === undefined && another === undefined) return;
@@ -72,14 +75,6 @@ export function showOutcomes(
 /** Undefined if the cluster has stopped. */
 export function verdictsOf({ lab }: App): Promise<Verdicts | undefined> {
   return lab.call('verdicts', null).catch(() => undefined);
-}
-
-/** The server says that the namespace is missing, but the same Apply has created it since. */
-function lateNamespace({ status }: Outcome, outcomes: readonly Outcome[]): { sentence: string } | undefined {
-  const { kind, name } = status?.details ?? {};
-  if (status?.reason !== 'NotFound' || kind !== 'namespaces') return undefined;
-  if (!outcomes.some(({ ok, ref }) => ok && ref?.plural === kind && ref.name === name)) return undefined;
-  return { sentence: `The Namespace \`${name}\` comes after an object that needs it. Move it up, or apply again.` };
 }
 
 /** The manifest is not to blame, and the cluster view already explains what is wrong with the server. */

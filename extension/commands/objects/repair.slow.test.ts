@@ -193,7 +193,9 @@ test('a Namespace that comes too late in its file is not called missing', () => 
   return withUser({ files, settings }, async (user) => {
     await user.opens('far.yaml');
     await user.runs('applyFile');
+    expect(user.transcript).not.toContain('Create it first');
     expect(user.app.clusterView.state.current.rejection).toMatchObject({
+      line: expect.any(Number) as number,
       sentence: 'The Namespace `far` comes after an object that needs it. Move it up, or apply again.',
       remedy: undefined,
       acceptedCount: 1,

@@ -6,7 +6,7 @@ import type { ProjectRequest } from '../../../lab-cluster/manifests/project/proj
 import type { App } from '../../app.ts';
 import { showRequest } from '../../commands/apply/show-request.ts';
 import { verdictsOf } from '../../commands/apply/show-outcomes.ts';
-import { acceptedText, outcomeText, shortError } from '../../commands/apply/outcome-text.ts';
+import { acceptedText, countAccepted, outcomeText, shortError } from '../../commands/apply/outcome-text.ts';
 import { readUserImages } from '../../lab/user-images.ts';
 import { showInformation, showWarning } from '../../notifications.ts';
 import { showLine } from '../../window/show-line.ts';
@@ -176,19 +176,15 @@ interface Rejected {
   readonly sentence: string;
   readonly place: PlacedOutcome['place'];
   readonly remedy?: ReturnType<typeof refusalRemedy>;
+  readonly acceptedCount?: number;
 }
 
-async function showRejection(
-  app: App,
-  request: ProjectRequest,
-  { result, sentence, place, remedy }: Rejected,
-): Promise<void> {
+async function showRejection(app: App, request: ProjectRequest, { result, ...rejected }: Rejected): Promise<void> {
+  const { sentence, place } = rejected;
   const message = `${result}. ${place ? `${place.name}, line ${place.line}: ` : ''}${sentence}`;
   const again = (): unknown =>
     vscode.commands.executeCommand('kubelab.applySource', host.uriOf(request.paths[0] ?? ''));
-  if (
-    await app.rejections.show({ sentence, source: place?.name ?? folderTitle(request), place, remedy, message, again })
-  )
+  if (await app.rejections.show({ ...rejected, source: place?.name ?? folderTitle(request), message, again }))
     return void vscode.window.setStatusBarMessage(`$(error) ${result}`, 12_000);
   void showWarning(message, ...(place ? ['Open the Line'] : []), SHOW_OUTPUT).then(async (choice) => {
     if (choice === SHOW_OUTPUT) app.showLog();
@@ -215,6 +211,7 @@ async function showOutcomes(
   const { place } = first;
   const sentence = place?.sentence ?? shortError(outcomeText([first]));
   const result = `${applied}, ${counted(others.length + 1, 'error')}`;
-  await showRejection(app, request, { result, sentence, place, remedy: refusalRemedy(first) });
+  const acceptedCount = countAccepted(outcomes);
+  await showRejection(app, request, { result, sentence, place, remedy: refusalRemedy(first), acceptedCount });
   return false;
 }

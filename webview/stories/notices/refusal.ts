@@ -16,11 +16,11 @@ export function rejectedApply(state: ViewData): ViewData['rejection'] {
 export function refusals(state: ViewData): readonly Notice[] {
   const applied = rejectedApply(state);
   if (applied !== undefined) {
-    const { source, line, remedy, acceptedCount, isEdited } = applied;
+    const { source, line, remedy, acceptedCount = 0, isEdited } = applied;
     const name = `**${withoutMarks(source)}**`;
     const reason = withoutMarks(applied.sentence);
     const explanation =
-      acceptedCount === undefined
+      acceptedCount === 0
         ? reason
         : `${sentence(reason)} The cluster accepted ${counted(acceptedCount, 'other object')}.`;
     const text = isEdited
